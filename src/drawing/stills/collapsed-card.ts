@@ -10,6 +10,7 @@ import type { Point } from '../geometry';
 import { text, type Ink, type Mark, type Text, type TextStyle } from '../widgets/marks';
 import { wrapText, fitText } from '../widgets/text';
 import type { Card } from '../layout/types';
+import { nodeLook } from '../node-look';
 import { statusLabels } from './condition';
 import { GLYPH_SIZE, glyphMarks } from './glyphs';
 
@@ -71,11 +72,7 @@ function nameMarks(
   const width = widthOf(id, NAME) + GLYPH_SIZE + 6;
   if (width > room) return [text(id, at, { ...NAME, align })];
   const x = at.x - (align === 'middle' ? width / 2 : 0);
-  const marks = glyphMarks(
-    glyph,
-    { x: x + GLYPH_SIZE / 2, y: at.y },
-    summary.life === 'down' ? 'ink3' : 'acc',
-  );
+  const marks = glyphMarks(glyph, { x: x + GLYPH_SIZE / 2, y: at.y }, nodeLook(summary).icon);
   return [...marks, text(id, { x: x + GLYPH_SIZE + 6, y: at.y }, NAME)];
 }
 

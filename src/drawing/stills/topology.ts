@@ -26,6 +26,7 @@ import { drawCollapsed, cardMetricsOf } from './collapsed-card';
 import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from './condition';
 import { glyphMarks } from './glyphs';
 import { MarksPen } from '../pens/marks-pen';
+import { nodeLook } from '../node-look';
 import { drawExpanded } from './expanded-card';
 import { boundsOf, legendMarks, polyline, type StillPart, type RunSnapshot } from './part';
 
@@ -103,7 +104,7 @@ export function drawCard(snapshot: DiagramSnapshot, card: Card): StillPart {
   }
   const phone = drawPhone(cardInput);
   const { marks, lacks } = phone ? { marks: [], lacks: 0 } : drawExpanded(cardInput);
-  const glyph = glyphMarks(node.glyph, { x: 21.5, y: headY(card) }, summary.life === 'down' ? 'ink3' : 'acc');
+  const glyph = glyphMarks(node.glyph, { x: 21.5, y: headY(card) }, nodeLook(summary).icon);
   const body = phone
     ? bodyMarks(card, 28, summary, { fill: 'ground', stroke: 'link', thick: 3 })
     : bodyMarks(card, 14, summary, { fill: 'panel', stroke: 'link', thick: 1 });

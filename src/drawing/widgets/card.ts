@@ -9,6 +9,7 @@ import { rendererOf, widgetsOf } from './renderers';
 import { box, group, text, type Ink, type Mark, type TextStyle } from './marks';
 import { withStrip } from './strip';
 import { widthOf } from '../text/text-width';
+import { nodeLook } from '../node-look';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth, labelledValueText } from './text';
 
 export interface CardInput extends Size {
@@ -71,7 +72,7 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
   };
   if (isFaulty) {
     const age = summary.life === 'up' && width >= SHORT_CARD.width ? past?.at(-1) : undefined;
-    const stateStyle: TextStyle = { ink: 'you', isBold: true, size: 15 };
+    const stateStyle: TextStyle = { ink: nodeLook(summary).label ?? 'you', isBold: true, size: 15 };
     return { ...header, state: age === undefined ? state : `${state} · ${age}`, stateStyle };
   }
   if (past) return { ...header, state: past.at(-1) ?? '', stateStyle: { ink: 'ink', isBold: true } };
@@ -206,7 +207,7 @@ export function drawDetail(input: CardInput): Mark[] {
     return group(`${data.is} ${i}`, { x, y }, rendererOf(data)?.draw(data, context) ?? []);
   });
   // A dead node keeps what it has on disk, and the marks of what it has lost, but no colour of work in progress.
-  const body = summary.life === 'down' ? dimmed(drawn, ALARM_INKS) : drawn;
+  const body = nodeLook(summary).isDimmed ? dimmed(drawn, ALARM_INKS) : drawn;
   return [...head, ...(past ? dimmed(body) : body), ...stripMarks];
 }
 

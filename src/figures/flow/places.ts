@@ -1,6 +1,14 @@
 /** Where the nodes of a flow stand, and how they are drawn. */
 import type { Box } from '../../drawing/geometry';
-import { around, box, flattenMarks, text, type Mark, type Paint } from '../../drawing/widgets/marks';
+import {
+  around,
+  box,
+  flattenMarks,
+  text,
+  type Ink,
+  type Mark,
+  type Paint,
+} from '../../drawing/widgets/marks';
 import { dimmed } from '../../drawing/widgets/dim';
 import type { Input } from '../../kernel/shared/input';
 import type { SimNode } from '../../kernel/world';
@@ -10,6 +18,7 @@ import { widthOf } from '../../drawing/text/text-width';
 import { wordOfInput, wordOfSlow } from '../faults';
 import { inkOf, viewOf } from '../readings';
 import type { FigureRun } from '../run';
+import { nodeLook } from '../../drawing/node-look';
 import { lookMarks, ring, type Point } from './looks';
 import { drawnRows, lineRows, naturalWidth, type Row, type Seen } from './rows';
 import type { Inside } from './scene';
@@ -84,10 +93,10 @@ export function placeNode(part: FlowPart, place: Place, room: Room): Placed {
   };
 }
 
-function faultOf({ present, up, pauses, slow }: SimNode): string {
+function faultOf({ present, up, pauses, slow }: SimNode): 'down' | 'paused' | 'slow' | '' {
   if (!up) return present ? 'down' : '';
   if (pauses > 0) return 'paused';
-  return slow > 1 ? wordOfSlow(slow) : '';
+  return slow > 1 ? 'slow' : '';
 }
 
 function hasRestarted({ session, fromUs }: FigureRun, { id, up, sinceUs }: SimNode): boolean {
@@ -96,11 +105,11 @@ function hasRestarted({ session, fromUs }: FigureRun, { id, up, sinceUs }: SimNo
 }
 
 /** That of a fault which is over is hollow. */
-function tagMarks(words: string, at: Point, isOver: boolean): Mark[] {
-  const paint: Paint = isOver ? { fill: 'panel', stroke: 'you', thick: 1 } : { fill: 'you' };
+function tagMarks(words: string, at: Point, isOver: boolean, ink: Ink = 'you'): Mark[] {
+  const paint: Paint = isOver ? { fill: 'panel', stroke: ink, thick: 1 } : { fill: ink };
   return [
     box(around(at, widthOf(words, TAG) + 14, 16), 8, paint),
-    text(words, at, isOver ? { ...TAG, ink: 'you' } : TAG),
+    text(words, at, isOver ? { ...TAG, ink } : TAG),
   ];
 }
 
@@ -120,19 +129,20 @@ export function drawNode(run: FigureRun, { place, middle, body, rows }: Placed, 
   const colour = isUp ? place.colour?.(seen.node, view) : undefined;
   const ink = colour === undefined ? undefined : inkOf(colour);
   const radius = place.isRound ? diameterOf(place) / 2 : 12;
-  const border: Paint = isUp
-    ? { stroke: ink ?? (fault ? 'you' : 'link'), thick: (ink ?? fault) ? 2 : 1.25 }
-    : { stroke: fault ? 'you' : 'link', dash: [5, 5] };
+  const look = nodeLook(fault);
+  const usual: Paint = isUp ? { stroke: 'link', thick: 1.25 } : { stroke: 'link', dash: [5, 5] };
+  const border = ink ? { stroke: ink, thick: 2 } : (look.body ?? usual);
   const content = rows.flatMap((row) => {
     const drawn = flattenMarks(row.draw(seen), row);
-    return isUp || row.isDurable ? drawn : dimmed(drawn);
+    return (fault ? look.isDimmed : !isUp) && !row.isDurable ? dimmed(drawn) : drawn;
   });
   const marks: Mark[] = [box(body, radius, { fill: isUp ? 'raised' : 'panel', ...border })];
   if (ink) marks.push(box(body, radius, { fill: ink, tint: 0.12 }));
   if (place.isRound && seen.gauge) marks.push(ring(middle, radius + 4, seen.gauge, ink ?? 'ink3', 4));
   marks.push(...content);
   const top = { x: middle.x, y: body.y - 3 };
-  if (fault) marks.push(...tagMarks(fault, top, false));
+  const word = fault === 'slow' ? wordOfSlow(inside.nodes[0].slow) : fault;
+  if (fault) marks.push(...tagMarks(word, top, false, look.label));
   else if (hasRestarted(run, inside.nodes[0])) marks.push(...tagMarks('restarted', top, true));
   const inset = place.isRound ? 12 : 3;
   const corner = { x: body.x + body.width - inset, y: body.y + inset };

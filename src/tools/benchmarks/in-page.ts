@@ -182,7 +182,7 @@ export function timeCode(): { ms: Promise<number> } {
 /** The animation frames and the milliseconds from the next click until a frame draws this node as down. */
 export function timeEffect(id: string): { effect: Promise<{ frames: number; ms: number }> } {
   const isDown = (): boolean =>
-    document.querySelector(`[data-id="${id}"] > [class*="_down_"], [data-id="${id}"][data-mode="down"]`) !==
+    document.querySelector(`[data-id="${id}"] > [data-fault="down"], [data-id="${id}"][data-mode="down"]`) !==
     null;
   const pressed = new Promise<Event>((resolve) => {
     addEventListener('pointerup', resolve, { once: true, capture: true });

@@ -1,5 +1,8 @@
 /** Makes an element of any view stand for a node, so that it can be broken like a card. */
 import type { MouseEvent } from 'react';
+import { faultOf } from '../../../drawing/diagram/fault-labels';
+import { useLab } from '../../state/run/store';
+import { nodeStyle } from '../../../drawing/node-look';
 import { selectElement } from './anchor';
 import { menuPosition } from './hit';
 import { openActionMenu } from './open-menu';
@@ -20,4 +23,11 @@ export function nodeButtonProps(id: string) {
       openActionMenu({ kind: 'node', id }, x, y);
     },
   };
+}
+
+/** The same props, with the node's current look. */
+export function useStyledNodeButton(id: string) {
+  const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
+  const fault = useLab(({ summaries }) => faultOf(summaries[id]));
+  return { ...nodeButtonProps(id), 'aria-pressed': isSelected, style: nodeStyle(fault, isSelected) };
 }

@@ -16,6 +16,7 @@ import { useIsHighlighted } from '../../state/hovered-link';
 import type { Level, Diagram } from '../../../drawing/layout/types';
 import { presentMembers } from '../../state/run/nodes';
 import { faultLabelOf } from '../../../drawing/diagram/active-clips';
+import { faultOf } from '../../../drawing/diagram/fault-labels';
 import { NONE, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 import { usePreviewedTarget } from './previewed-target';
@@ -33,6 +34,7 @@ import {
 } from '../../../drawing/diagram/card-text';
 import { ClientSignals } from './client-signals';
 import { signalLabels } from '../../../drawing/diagram/client-labels';
+import { nodeStyle } from '../../../drawing/node-look';
 import styles from './node-card.module.css';
 import { NodeDetail } from './parts';
 import { useCardSummary, useSide, useSummaries } from './side';
@@ -117,17 +119,25 @@ export const NodeCard = memo(function NodeCard({
     isBlamed && styles.blamed,
     highlights,
   );
+  const nodeFault = faultOf(summary);
+  const cardProps = {
+    style: nodeStyle(summary, selected),
+    'data-draws': drawnIds,
+    'data-fault': nodeFault || undefined,
+  };
   if (level === 'opened') {
     return (
       <>
-        <div className={classes(classNames, styles.opened)} data-draws={drawnIds}>
+        <div className={classes(classNames, styles.opened)} {...cardProps}>
           <Handles />
           <OpenedDetail
             id={id}
             members={data.members}
             glyph={data.glyph}
             {...{ fault, width, height }}
-            condition={summary ? `${conditionClasses(summary)} ${summary.chip?.text ?? ''}` : 'unknown'}
+            condition={
+              summary ? `${nodeFault} ${conditionClasses(summary)} ${summary.chip?.text ?? ''}` : 'unknown'
+            }
           />
           {expandButton}
         </div>
@@ -139,7 +149,7 @@ export const NodeCard = memo(function NodeCard({
     <>
       {isGroup && <span className={styles.groupStack} />}
       <Tip text={standIn ? `${STAND_INS[standIn].tip} ${tip}` : tip} isPassive>
-        <div className={classNames} data-draws={drawnIds}>
+        <div className={classNames} {...cardProps}>
           <Handles />
           <div className={styles.content} data-level={level}>
             <header className={styles.head}>
@@ -224,10 +234,6 @@ function conditionClasses(summary: SummaryView): string {
     summary.leads === true && styles.leader,
     summary.isBlamed && styles.blamed,
     stuckRequestCount(summary) > 0 && styles.stuck,
-    summary.life === 'down' && styles.down,
-    summary.paused && styles.paused,
-    summary.isolated && styles.isolated,
-    summary.slow > 1 && styles.slow,
   );
 }
 

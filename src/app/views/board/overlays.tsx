@@ -9,6 +9,7 @@ import { describeClients } from '../../../drawing/views/ring/words';
 import styles from './board.module.css';
 import { valueArrowMarks } from '../../../drawing/views/board/value-arrows';
 import type { BoardLayout, BoardTable } from '../../../drawing/views/board/layout';
+import { nodeStyle } from '../../../drawing/node-look';
 
 interface OverlayProps {
   table: BoardTable;
@@ -44,7 +45,7 @@ export function Faults({ table: { frame, rows }, layout, side }: OverlayProps & 
             <i
               key={id}
               className={styles.downColumn}
-              style={{ left: left + i * cellW, width: cellW, height }}
+              style={{ ...nodeStyle('down'), left: left + i * cellW, width: cellW, height }}
             />
           ),
       )}

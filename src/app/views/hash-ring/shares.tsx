@@ -3,6 +3,7 @@ import type { RingPicture } from '../../../nodes/placement/view';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useLab } from '../../state/run/store';
 import { formatNumber } from '../../../drawing/text/format';
+import { nodeStyle as lookStyle } from '../../../drawing/node-look';
 import styles from './hash-ring.module.css';
 import type { NodeStyles } from './ring';
 
@@ -31,13 +32,9 @@ export function Shares({ picture, nodeStyles }: { picture: RingPicture; nodeStyl
           const count = nodeIndex < 0 ? 0 : (shares.counts[nodeIndex] ?? 0);
           const nodeStyle = nodeStyles.get(id);
           return (
-            <tr
-              key={id}
-              data-ejected={nodeIndex < 0 || undefined}
-              data-selected={id === selected || undefined}
-            >
+            <tr key={id} data-ejected={nodeIndex < 0 || undefined}>
               <th scope="row">
-                <button type="button" {...nodeButtonProps(id)}>
+                <button type="button" style={lookStyle('', id === selected)} {...nodeButtonProps(id)}>
                   <span
                     className={styles.swatch}
                     data-second={nodeStyle?.second === true || undefined}

@@ -3,6 +3,7 @@ import { useState, type CSSProperties, type ReactNode } from 'react';
 import type { EntryView, LogView } from '../../../nodes/serving/view';
 import { epochColour } from '../../../drawing/pens/epochs';
 import { isFold, SHORT_TEXT, type Column } from '../../../drawing/widgets/log/columns';
+import { nodeStyle } from '../../../drawing/node-look';
 import styles from './rows.module.css';
 
 export interface LogRow {
@@ -72,9 +73,9 @@ export function Logs({ label, epochLabel, rows, columns, sizes, highlighted, onU
         <div
           key={row.name}
           className={styles.row}
-          style={{ borderColor: row.outline }}
+          style={{ ...nodeStyle(row.isDown ? 'down' : ''), borderColor: row.outline }}
           data-log={row.name}
-          data-down={row.isDown || undefined}
+
           data-side={row.beginsSide || undefined}
           data-told={row.isNarrated || undefined}
           data-outlined={row.outline !== undefined || undefined}

@@ -4,7 +4,7 @@ import type { OperationView } from '../../../protocol/messages';
 import { useSize } from '../../../ui/use-size';
 import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
-import { nodeButtonProps } from '../../diagram/canvas/node-button';
+import { useStyledNodeButton } from '../../diagram/canvas/node-button';
 import { useLab } from '../../state/run/store';
 import { tickText, ticksIn, type TimeWindow } from '../role-timeline/window';
 import { Bar } from './bar';
@@ -130,14 +130,13 @@ export function Lanes({
 }
 
 function LaneName({ id, node }: LaneHead) {
-  const selected = useLab((state) => state.selection?.kind === 'node' && state.selection.id === node);
   return (
     <button
       type="button"
       className={styles.name}
-      aria-pressed={selected}
+
       title={`A session of ${node}`}
-      {...nodeButtonProps(node)}
+      {...useStyledNodeButton(node)}
     >
       {id}
     </button>

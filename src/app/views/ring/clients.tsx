@@ -94,8 +94,14 @@ function Client({
   children: ReactNode;
 }) {
   const fault = useLab(({ summaries }) => faultLabel(summaries[id]));
+  const button = useNodeButton(id);
   return (
-    <button type="button" style={style} {...useNodeButton(id)} data-fault={fault !== '' || undefined}>
+    <button
+      type="button"
+      {...button}
+      style={{ ...button.style, ...style }}
+      data-fault={fault !== '' || undefined}
+    >
       <span className="visually-hidden">client </span>
       {id} {fault} {children}
     </button>

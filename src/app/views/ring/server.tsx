@@ -10,6 +10,7 @@ import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { downLabel } from '../../../drawing/diagram/down-labels';
 import { faultLabel } from '../../../drawing/diagram/fault-labels';
 import { voteDots } from '../../../drawing/views/ring/layout';
+import { nodeStyle } from '../../../drawing/node-look';
 import { useNodeButton } from './use-node-button';
 import styles from './ring.module.css';
 
@@ -42,6 +43,7 @@ export const Server = memo(function Server({
   const isDown = summary?.life === 'down';
   const fault = isDown ? '' : faultLabel(summary);
   const style: CSSProperties & Record<'--term', string> = {
+    ...nodeStyle(mode === null ? 'down' : summary, button['aria-pressed']),
     left: centre.x - nodeR,
     top: centre.y - nodeR,
     width: 2 * nodeR,
@@ -56,8 +58,8 @@ export const Server = memo(function Server({
     <button
       type="button"
       className={styles.server}
-      style={style}
       {...button}
+      style={style}
       data-small={nodeR < MEDIUM_RADIUS || undefined}
       data-large={nodeR >= LARGE_RADIUS || undefined}
       data-mode={isDown || mode === null ? 'down' : mode.id}

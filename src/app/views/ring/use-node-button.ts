@@ -1,13 +1,11 @@
 /** A hook for buttons that represent a node outside the main diagram. */
-import { nodeButtonProps } from '../../diagram/canvas/node-button';
+import { useStyledNodeButton } from '../../diagram/canvas/node-button';
 import { usePreviewedTarget } from '../../diagram/canvas/previewed-target';
 import { useIsHighlighted } from '../../state/hovered-link';
-import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 
 /** The props that make a button select the node, and highlight it whenever the node is highlighted. */
 export function useNodeButton(id: string) {
-  const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isPointed = useIsHighlighted(id);
   const isInCausalChain = useWhy(({ lit }) => lit?.nodes.has(id) === true);
   const isPreviewedTarget = usePreviewedTarget(({ target }) => target === id);
@@ -16,7 +14,6 @@ export function useNodeButton(id: string) {
     'data-id': id,
     'data-node': id,
     'data-lit': isPointed || isInCausalChain || undefined,
-    'aria-pressed': isSelected,
-    ...nodeButtonProps(id),
+    ...useStyledNodeButton(id),
   };
 }

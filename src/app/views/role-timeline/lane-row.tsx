@@ -1,8 +1,7 @@
 /** One lane of the role timeline: the name of a state machine, and a bar for each role that it has held. */
 import type { CSSProperties } from 'react';
 import { widthOf } from '../../../drawing/text/text-width';
-import { nodeButtonProps } from '../../diagram/canvas/node-button';
-import { useLab } from '../../state/run/store';
+import { useStyledNodeButton } from '../../diagram/canvas/node-button';
 import { epochColour } from '../../../drawing/pens/epochs';
 import { epochOf, familyOf, roleStyleOf, describeSpan, type RoleFamily } from '../../../drawing/charts/roles';
 import styles from './role-timeline.module.css';
@@ -25,16 +24,15 @@ export function LaneRow({
 }) {
   const { node } = lane;
   const family = familyOf(lane);
-  const selected = useLab((state) => state.selection?.kind === 'node' && state.selection.id === node);
   const pixels = (us: number): number => ((us - window.fromUs) * width) / (window.toUs - window.fromUs);
   return (
     <div className={styles.lane}>
       <button
         type="button"
         className={styles.name}
-        aria-pressed={selected}
+
         title={laneName(lane)}
-        {...nodeButtonProps(node)}
+        {...useStyledNodeButton(node)}
       >
         {laneName(lane)}
       </button>

@@ -1,5 +1,5 @@
 /** A node's name as a button, for the headers of views. */
-import { nodeButtonProps } from '../../diagram/canvas/node-button';
+import { useStyledNodeButton } from '../../diagram/canvas/node-button';
 import { useIsHighlighted } from '../../state/hovered-link';
 import { select, useLab } from '../../state/run/store';
 import { faultLabel, faultOf } from '../../../drawing/diagram/fault-labels';
@@ -12,19 +12,18 @@ export function NodeName({ id }: { id: string }) {
     // A header has no room for the factor of a slow node.
     return word === 'down' ? faultLabel(summaries[id]) : word;
   });
-  const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isPointed = useIsHighlighted(id);
-  const props = nodeButtonProps(id);
+  const props = useStyledNodeButton(id);
   return (
     <button
       type="button"
       className={styles.node}
-      aria-pressed={isSelected}
+
       data-fault={fault || undefined}
       data-pointed={isPointed || undefined}
       {...props}
       onClick={(event) => {
-        if (isSelected) select(null);
+        if (props['aria-pressed']) select(null);
         else props.onClick(event);
       }}
     >

@@ -2,6 +2,7 @@
 import { formatNumber } from '../../../drawing/text/format';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useLab } from '../../state/run/store';
+import { nodeStyle } from '../../../drawing/node-look';
 import { HOT_LOAD_RATIO, type ShardRow } from './model';
 import styles from './shard-map.module.css';
 
@@ -33,13 +34,9 @@ export function ShardTable({
       </thead>
       <tbody>
         {rows.map(({ id, keysLabel, rows: rowCount, perSec, relativeLoad }) => (
-          <tr
-            key={id}
-            data-unreachable={unreachable.includes(id) || undefined}
-            data-selected={id === selected || undefined}
-          >
+          <tr key={id} data-unreachable={unreachable.includes(id) || undefined}>
             <th scope="row">
-              <button type="button" {...nodeButtonProps(id)}>
+              <button type="button" style={nodeStyle('', id === selected)} {...nodeButtonProps(id)}>
                 <span className={styles.swatch} style={{ background: colours.get(id) }} />
                 {id}
               </button>

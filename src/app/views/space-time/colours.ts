@@ -1,5 +1,6 @@
 /** Reads the theme's colours and fonts for the sequence diagram from CSS variables. */
-import { readPalette, type Palette } from '../../../drawing/pens/colours';
+import { readPalette, readTokens, type Palette } from '../../../drawing/pens/colours';
+import { nodeLook } from '../../../drawing/node-look';
 
 export interface SpaceTimePalette extends Palette {
   /** The colour of the horizontal grid lines. */
@@ -7,18 +8,19 @@ export interface SpaceTimePalette extends Palette {
   good: string;
   /** The faint fill of the band that marks a fault. */
   faultBand: string;
+  downName: string;
   mono: string;
 }
 
 /** Reads the current colours. This must be repeated when the theme changes. */
 export function readSpaceTimePalette(): SpaceTimePalette {
-  const style = getComputedStyle(document.documentElement);
-  const token = (name: string): string => style.getPropertyValue(name).trim();
+  const token = readTokens();
   return {
     ...readPalette(),
-    gridLine: token('--line'),
-    good: token('--ok'),
-    faultBand: token('--youbg'),
-    mono: token('--mono'),
+    gridLine: token('line'),
+    good: token('ok'),
+    faultBand: token('youbg'),
+    downName: token(nodeLook('down').label ?? 'ink'),
+    mono: token('mono'),
   };
 }

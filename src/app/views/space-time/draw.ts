@@ -244,7 +244,13 @@ function drawNames(
       (span) => span.state === 'down' && span.fromUs <= nowUs && span.toUs > nowUs,
     );
     const dim = lit && !lit.nodes.has(id);
-    pen.fillStyle = lit?.nodes.has(id) ? palette.you : dim ? palette.ink3 : down ? palette.bad : palette.ink;
+    pen.fillStyle = lit?.nodes.has(id)
+      ? palette.you
+      : dim
+        ? palette.ink3
+        : down
+          ? palette.downName
+          : palette.ink;
     pen.fillText(truncateToWidth(pen, id, viewport.laneWidth - 4), x, HEADER_PX / 2);
     if (i === focus) pen.fillRect(x - 14, HEADER_PX - 4, 28, 3);
   }

@@ -9,6 +9,7 @@ import { bodyMarks } from '../../stills/condition';
 import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../stills/part';
 import { faultLabel } from '../../diagram/fault-labels';
 import { epochInk } from '../../pens/epochs';
+import { nodeLook } from '../../node-look';
 import { chord, layoutRing } from './layout';
 import { describeClients } from './words';
 
@@ -39,7 +40,7 @@ function serverMarks(server: Server, radius: number, epochLabel: string): Mark[]
     align: 'middle',
     ...(isLeader && ({ ink: 'on-acc', isBold: true } as const)),
   } as const;
-  const hasFault = !isUp || faultLabel(summary) !== '';
+  const { label } = nodeLook(summary);
   const body = isLeader
     ? [disc(centre, radius, { fill: ink })]
     : bodyMarks(around(centre, 2 * radius), radius, summary, { fill: 'raised', stroke: ink, thick: 2 });
@@ -50,7 +51,7 @@ function serverMarks(server: Server, radius: number, epochLabel: string): Mark[]
       [roleOf(server)],
       at(isUp ? 1 : 10),
       2 * radius - 6,
-      hasFault && !isLeader ? { ...textStyle, ink: 'you', isBold: true } : textStyle,
+      label && !isLeader ? { ...textStyle, ink: label, isBold: true } : textStyle,
     ),
     ...(isUp && picture
       ? fitText([`${epochLabel} ${picture.epoch}`], at(16), 1.7 * radius, { ink, isBold: true, ...textStyle })

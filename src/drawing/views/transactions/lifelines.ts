@@ -9,6 +9,7 @@ import { arrowMarks } from '../../widgets/arrows';
 import { box, group, line, type Ink, type Mark } from '../../widgets/marks';
 import { cross, itemMarks, itemWidth } from '../../widgets/icons';
 import { fitText, paragraph } from '../../widgets/text';
+import { nodeLook } from '../../node-look';
 import { isDecision, type Board, type TransactionRow } from './board';
 import { terminationOutcomeOf, roundsOf, type Round } from './trip';
 
@@ -173,13 +174,13 @@ function lifelineMarks(column: number, layout: DiagramLayout): Mark[] {
   const direction = column === 0 ? 1 : -1;
   const textStyle = {
     size: gap > 190 ? 15 : 12,
-    ink: 'you',
+    ink: nodeLook('down').label ?? 'ink',
     isBold: true,
     align: direction > 0 ? 'start' : 'end',
   } as const;
   return [
     ...marks,
-    ...cross({ x, y: endY }, 7, 'you'),
+    ...cross({ x, y: endY }, 7, textStyle.ink),
     ...fitText([...crashLabels, 'goes down'], { x: x + 13 * direction, y: endY }, gap - 18, textStyle),
   ];
 }

@@ -15,6 +15,7 @@ import {
 } from '../marks';
 import { widthOf } from '../../text/text-width';
 import { fitText, paragraph } from '../text';
+import { nodeLook } from '../../node-look';
 
 type Circle = WidgetData<'circle'>;
 type Tone = Circle['members'][number]['tone'];
@@ -131,7 +132,7 @@ function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size
             isPlain
               ? { fill: 'acc2', stroke: 'acc' }
               : isDown
-                ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
+                ? { ...nodeLook('down').body, thick: 2.5 }
                 : { fill: INKS[tone] },
           ),
         },

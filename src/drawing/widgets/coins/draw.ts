@@ -7,6 +7,7 @@ import type { WidgetRenderer, WidgetData } from '../renderers';
 import { arrowheadPath, box, group, line, ORIGIN, text, type Ink, type Mark, type TextStyle } from '../marks';
 import { cross, itemMarks, itemWidth } from '../icons';
 import { fitText, labelledValueMarks, labelledValueWidth, labelledValueText, STRESS_INK } from '../text';
+import { nodeLook } from '../../node-look';
 import { DATA_MODEL_HEIGHT, dataModelMarks } from './data-model';
 
 type Coins = WidgetData<'coins'>;
@@ -51,7 +52,11 @@ function accountMarks({ amount, purses, are, steps }: Coins, { width, height }: 
   const x = { kept: left, given: right, lost: width / 2 }[are];
   const accounts = purses.flatMap(({ name, place, isDown }, i) => {
     const middle = i === 0 ? left : right;
-    const textStyle: TextStyle = { align: 'middle', ink: isDown ? 'you' : 'ink2', isBold: isDown };
+    const textStyle: TextStyle = {
+      align: 'middle',
+      ink: isDown ? nodeLook('down').label : 'ink2',
+      isBold: isDown,
+    };
     const locationWordings = isDown ? [`${place} is down`, 'down'] : [`on ${place}`, place];
     const empty = { x: middle - size.width / 2, y: floor - size.height, ...size };
     return [

@@ -22,6 +22,7 @@ import { boundsOf } from '../../stills/part';
 import { drawDetail } from '../card';
 import { loadRenderers } from '../renderers';
 import { drawWires } from '../wires';
+import { nodeLook } from '../../node-look';
 import { flawsOfMarks } from './flaws';
 
 await loadProgramLayouts();
@@ -120,8 +121,11 @@ function visibleDownNodes({ opening = {}, folded = [] }: Lab, { sim, model }: Se
 export async function stillAt(lab: Lab, session: Session, room: keyof typeof ROOMS) {
   const still = await drawRun(lab, session, room);
   const { marks, width, alt } = still;
+  const { fill, stroke, dash } = nodeLook('down').body ?? {};
   const downBodies = marks
-    .filter((mark) => mark.is === 'shape' && mark.fill === 'panel' && mark.stroke === 'you' && mark.dash)
+    .filter(
+      (mark) => mark.is === 'shape' && mark.fill === fill && mark.stroke === stroke && !mark.dash === !dash,
+    )
     .map((mark) => boundsOf([mark]));
   const isDrawnDead = (id: string): boolean =>
     marks.some(
