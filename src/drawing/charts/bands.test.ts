@@ -1,6 +1,7 @@
 /** Laws of the labels of inputs: they are words, name only what is drawn, and stay legible in a chart. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { boxesOverlap } from '../geometry';
 import { ACTIONS, type ActionSpec, type Input } from '../../kernel/shared/input';
 import { isLong } from '../../kernel/testing/effort';
 import { loadLab } from '../../labs/index';
@@ -13,7 +14,7 @@ import { parseInput } from '../../scenario/text/read-input';
 import { describeRun } from '../../frames/opened';
 import { bandsFor, titledClips } from './bands';
 import type { Chart } from './chart';
-import { Labels, overlap } from './labels';
+import { Labels } from './labels';
 import { layoutChart } from './layout';
 
 function clips(...texts: string[]) {
@@ -194,7 +195,7 @@ describe('in a chart', () => {
         // Pieces of a line end at the edge of a label, up to a rounding error.
         const lines = over.map((line) => ({ ...line, y: line.y + 1e-6, height: line.height - 2e-6 }));
         for (const [i, box] of boxes.entries())
-          expect([...boxes.slice(i + 1), ...lines].filter((other) => overlap(box, other))).toEqual([]);
+          expect([...boxes.slice(i + 1), ...lines].filter((other) => boxesOverlap(box, other))).toEqual([]);
         for (const { words } of faults.slice(-2))
           expect(labels.map(({ text }) => text).join()).toContain(words);
       }),

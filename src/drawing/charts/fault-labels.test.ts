@@ -1,10 +1,11 @@
 /** The labels of faults on the charts, after random faults in the labs. */
 import { describe, expect, it } from 'vitest';
+import { boxesOverlap } from '../geometry';
 import { freePlays } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
 import { everyNth, takesAll } from '../../labs/testing/sample';
 import type { Fault } from './chart';
-import { Labels, overlap } from './labels';
+import { Labels } from './labels';
 import { layoutChart, type ChartStyle } from './layout';
 import { rowOf, type Row } from './row';
 import { subjectOf } from './subject';
@@ -31,7 +32,7 @@ function expectClearLabels({ first: [chart], frame }: Row, style: ChartStyle): v
       Math.min(box.x, box.y, style.width + 1.5 - box.x - box.width),
       `${box.text} is cut`,
     ).toBeGreaterThanOrEqual(0);
-    expect(boxes.filter((other) => other !== box && overlap(box, other))).toEqual([]);
+    expect(boxes.filter((other) => other !== box && boxesOverlap(box, other))).toEqual([]);
   }
   const named = frame.faults.filter(({ words, toUs }) => words !== '' && toUs >= frame.range.fromUs);
   const text = ofFaults.map((box) => box.text).join(', ');

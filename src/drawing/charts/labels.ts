@@ -1,4 +1,5 @@
 /** Places the labels of a chart so that no two overlap. */
+import { boxesOverlap } from '../geometry';
 import type { Ink } from '../pens/colours';
 import { widthOf } from '../text/text-width';
 import { pixelOf, type Range } from './time-axis';
@@ -27,10 +28,6 @@ const MAX_ANCHORS = 24;
 /** The penalty for covering a series, where moving on to the next anchor costs 1. */
 const COVERING_COST = 30;
 const GAP = 3;
-
-export function overlap(a: Box, b: Box): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-}
 
 /** The box of a label, extended almost to the line at `y` that it names. */
 function reachingTo(box: Box, y: number): Box {
@@ -75,7 +72,7 @@ export class Labels {
 
   private isFree(label: Label): boolean {
     const box = this.boxOf(label);
-    return !this.placed.some((other) => overlap(box, this.boxOf(other)));
+    return !this.placed.some((other) => boxesOverlap(box, this.boxOf(other)));
   }
 
   /** Places the label of each series above or below one of its anchors, at the position with the lowest cost. */
@@ -135,12 +132,12 @@ export class Labels {
           if (baseline < 0.8 * this.fontSize || baseline > plot.y + plot.height - 2 || !this.isFree(one))
             return [];
           const box = this.boxOf(one);
-          if (rivals.some((other) => overlap(reachingTo(box, y), other))) return [];
+          if (rivals.some((other) => boxesOverlap(reachingTo(box, y), other))) return [];
           const covered = [seriesBoxes, barBoxes, faultLines].filter((all) =>
-            all.some((other) => overlap(box, other)),
+            all.some((other) => boxesOverlap(box, other)),
           );
           const margin = { ...box, x: box.x - this.fontSize, width: box.width + 2 * this.fontSize };
-          const crowds = this.placed.some((other) => other.isBold && overlap(margin, this.boxOf(other)));
+          const crowds = this.placed.some((other) => other.isBold && boxesOverlap(margin, this.boxOf(other)));
           return { one, cost: i + COVERING_COST * (penalty / 3 + covered.length + Number(crowds) / 2) };
         });
       });

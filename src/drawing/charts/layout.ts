@@ -1,11 +1,12 @@
 /** Lays out a chart in pixels: the plot area, the labels, and the rectangles under and over its series. */
+import { boxesOverlap } from '../geometry';
 import type { Ink } from '../pens/colours';
 import { widthOf } from '../text/text-width';
 import { formatTime, pixelOf } from './time-axis';
 import type { Chart, Frame } from './chart';
 import { diamondAt } from './exemplars';
 import { placeFaultLabels } from './fault-labels';
-import { Labels, overlap, type Box, type Label } from './labels';
+import { Labels, type Box, type Label } from './labels';
 
 export interface ChartStyle {
   width: number;
@@ -134,7 +135,7 @@ function interrupted(line: Patch, boxes: readonly Box[]): Patch[] {
   return boxes.reduce(
     (pieces, box) =>
       pieces.flatMap((piece) =>
-        overlap(piece, box)
+        boxesOverlap(piece, box)
           ? [
               { ...piece, height: box.y - piece.y },
               { ...piece, y: box.y + box.height, height: piece.y + piece.height - box.y - box.height },

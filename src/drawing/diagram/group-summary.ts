@@ -1,9 +1,8 @@
 /** The summary on the card of a collapsed group: its members' metrics aggregated, and their worst status. */
+import { sum } from '../../kernel/shared/numbers';
 import type { SummaryView } from '../../protocol/messages';
 import { faultLabel, faultOf } from './fault-labels';
 import { combineSignals } from './client-labels';
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /**
  * Hit ratios are weighted by lookups, other percentages are averaged, and durations take the maximum. Anything else is

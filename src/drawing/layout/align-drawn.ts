@@ -2,6 +2,7 @@
  * Positions the slots of a drawn system within their lanes. Cards of one row of the drawing are level, and a card of a
  * higher row is higher, in whichever lanes they are.
  */
+import { sum } from '../../kernel/shared/numbers';
 import { lengthsOf, packLane, type Lane } from './align';
 import type { Slot } from './slots';
 
@@ -21,8 +22,6 @@ interface Separation {
 
 /** The least distance between the centres of two rows that share no lane. */
 const ROW_STEP = 8;
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export const isDrawn = (lanes: readonly Pick<Lane, 'slots'>[]): boolean =>
   lanes.some(({ slots }) => slots.some(({ members }) => members[0]?.drawn));

@@ -1,4 +1,5 @@
 /** Positions the slots within each lane (a column or row of the layout) so that links are as straight as possible. */
+import { sum } from '../../kernel/shared/numbers';
 import { membersAt, type Route, type Slot } from './slots';
 import { spread } from './spread';
 import type { Body } from './bodies';
@@ -16,8 +17,6 @@ export interface Lane {
 }
 
 const ITERATIONS = 6;
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export const lengthsOf = ({ bodies, isRow }: Lane): number[] =>
   bodies.map(({ width, height }) => (isRow ? width : height));

@@ -1,4 +1,5 @@
 /** The left-to-right layout, in which lanes are columns that span the available width. */
+import { sum } from '../../kernel/shared/numbers';
 import { alignLanes, type Lane } from './align';
 import { alignAsDrawn, isDrawn, placeDrawnRows } from './align-drawn';
 import {
@@ -50,8 +51,6 @@ const DRAWN_RING_SHARE = 0.7;
 /** The shares of the spare height with which the gaps of a drawn system are tried. */
 const DRAWN_GAP_SHARES = [1, 0.6, 0.3];
 const MIN_LINK_LENGTH = { full: 80, other: 44 };
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 const sizeClassOf = ({ detail, sourceDetail }: LayoutStep, { isSource }: DiagramNode): SizeClass =>
   isSource ? sourceDetail : detail;

@@ -2,6 +2,7 @@
  * Assigns each node to a lane (a layer of the graph layout) and orders it there. The result depends neither on which
  * nodes are present nor on the available space, so no card changes lanes when a node joins or a panel opens.
  */
+import { mean, sum } from '../../kernel/shared/numbers';
 import type { Groups } from './groups';
 import type { DiagramLink, DiagramNode } from './types';
 
@@ -43,9 +44,6 @@ const FEW_LANES = 4;
 const TIE_BREAK_WEIGHT = 1e-6;
 /** At most this many members of a group count towards crowding, since a group can be collapsed. */
 const MAX_COUNTED_MEMBERS = 4;
-
-const mean = (values: readonly number[]): number =>
-  values.reduce((sum, value) => sum + value, 0) / values.length;
 
 function unitsOf(nodes: readonly DiagramNode[], rings: ReadonlySet<string>): Map<string, Unit> {
   const members = new Map<string, DiagramNode[]>();
@@ -139,7 +137,6 @@ function costOf(
   const splits = [...teams].map(
     (team) => new Set(units.filter(({ group }) => group === team).map(laneOf)).size - 1,
   );
-  const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
   const crowdingCost =
     Math.max(0, Math.max(...sizes) - MAX_UNCROWDED) + Math.max(0, sizes.length - FEW_LANES);
   return sum([...linkCosts.values()]) + sum(splits) + crowdingCost;

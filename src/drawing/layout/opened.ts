@@ -1,4 +1,5 @@
 /** The layout when some cards are expanded ("opened"). The other cards shrink, and the expanded ones share the rest. */
+import { sum } from '../../kernel/shared/numbers';
 import { alignLanes, type Lane } from './align';
 import type { Arrangement, PlacedBody } from './arrange';
 import { rowSpacing } from './shared-rows';
@@ -33,7 +34,6 @@ const PHONE = { share: 400, least: 104, most: 220, gap: 30, apart: 48, tiles: 6 
 /** On a phone, with more expanded cards than `cards`, they are shorter and closer together. */
 const MANY = { cards: 4, height: 68, gap: 14 };
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const openedIn = ({ members }: Slot): DiagramNode['opened'] => members[0]?.opened;
 
 /** From this many collapsed cards in a column on, they are one-line cards instead of tiles. */

@@ -1,4 +1,5 @@
 /** The top-to-bottom layout for a phone, in which lanes are rows. Height is unlimited, since the page scrolls. */
+import { sum } from '../../kernel/shared/numbers';
 import { alignLanes, type Lane } from './align';
 import { alignAsDrawn, isDrawn, placeDrawnRows } from './align-drawn';
 import {
@@ -26,8 +27,6 @@ const GAPS = { one: 26, many: 42, least: 24 };
 const INSET = 12;
 /** Spare height makes links up to this many times as long. */
 const MAX_STRETCH = 4;
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** A card alone in its row is a one-line card, except a traffic source, which takes the full width for its metrics. */
 function bodyOf(attempt: LayoutAttempt, slot: Slot, rowSlots: readonly Slot[]): Body {

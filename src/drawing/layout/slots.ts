@@ -1,4 +1,5 @@
 /** Divides lanes into slots: one for each card or group, and an empty one (a dummy node) where links cross a lane. */
+import { mean } from '../../kernel/shared/numbers';
 import type { Groups } from './groups';
 import type { Lanes } from './lanes';
 import { cardSize } from './sizes';
@@ -65,9 +66,6 @@ export const TILE_GAP = 6;
 
 /** In a larger ring the links would hide each other, so the group is collapsed to one card. */
 const LARGEST_RING = 10;
-
-const mean = (values: readonly number[]): number =>
-  values.reduce((sum, value) => sum + value, 0) / values.length;
 
 function groupIntoSlots(
   present: readonly DiagramNode[],

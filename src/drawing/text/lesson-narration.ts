@@ -12,7 +12,7 @@ import {
   type Lesson,
   type Figure,
 } from '../../scenario/lab/lesson';
-import { counted } from '../../scenario/text/wording';
+import { capitalize, counted } from '../../scenario/text/wording';
 import { formatSince } from './format';
 
 /** The labels of a step's two runs, worded to follow a number. */
@@ -186,10 +186,6 @@ function comparisonTemplate(
     : [`${capitalize(nowFigure.says)}: `, ''];
   if (lessonStep.id === 'break') return `${label}{#${name}${unit}}.`;
   return `${label}{#${name}.before${unit} ${before}}, {#${name} ${now}}.`;
-}
-
-function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function uncapitalize(text: string): string {

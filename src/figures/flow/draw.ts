@@ -1,5 +1,5 @@
 /** Draws a flow: zones, links, the dots on them, the nodes, and above all these the labels of messages. */
-import type { Box } from '../../drawing/geometry';
+import { boxesOverlap, type Box } from '../../drawing/geometry';
 import { box, line, ORIGIN, text, type Mark, type Paint } from '../../drawing/widgets/marks';
 import { boxOf } from '../../drawing/widgets/text';
 import { isCut } from '../../kernel/network';
@@ -137,9 +137,6 @@ function zoneMarks({ zones = [] }: FlowPart, placed: readonly Placed[], room: Ro
   });
 }
 
-const overlaps = (a: Box, b: Box): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-
 /** A label travels the part of its way on which it is clear of both nodes, or else stays in the middle. */
 function pillPlace(way: Way, ends: readonly Placed[], label: string, along: number, room: Room): Point {
   const half = pillBox(ORIGIN, label).width / 2;
@@ -147,7 +144,9 @@ function pillPlace(way: Way, ends: readonly Placed[], label: string, along: numb
     const { x, y } = way(share, LANE.pill);
     return { x: Math.max(half, Math.min(room.width - half, x)), y };
   };
-  const clear = SHARES.filter((share) => !ends.some(({ body }) => overlaps(body, pillBox(at(share), label))));
+  const clear = SHARES.filter(
+    (share) => !ends.some(({ body }) => boxesOverlap(body, pillBox(at(share), label))),
+  );
   const [first, last] = [clear.at(0) ?? 0.5, clear.at(-1) ?? 0.5];
   return at(first + along * (last - first));
 }
@@ -165,7 +164,7 @@ function flightMarks(
     const along = endsHalfway ? 2 * share * Math.max(0, cutOf(way, wall) - LOSS_GAP / lengthOf(way)) : share;
     const ink = colour === undefined ? undefined : inkOf(colour);
     const at = label ? pillPlace(way, [placed[from], placed[to]], label, along, room) : null;
-    if (label && at && !taken.some((one) => overlaps(one, pillBox(at, label)))) {
+    if (label && at && !taken.some((one) => boxesOverlap(one, pillBox(at, label)))) {
       taken.push(pillBox(at, label));
       pills.push(...pillMarks(look, at, label, ink));
       continue;

@@ -1,4 +1,5 @@
 /** The runs that the control of a step's figure chooses between, and the time that each plays. */
+import { capitalize } from '../../scenario/text/wording';
 import { runLabelsOf } from '../../drawing/text/lesson-narration';
 import type { Input } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
@@ -21,8 +22,6 @@ export interface Take extends Pick<StepRun, 'lab' | 'of' | 'isComparison'> {
   /** Simulated seconds per real second. */
   pace: number;
 }
-
-const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
 /** The run of the still, from shortly before its fault. */
 export function takeOf({ lab, of, session }: StepRun): Take {
@@ -88,5 +87,5 @@ export function controlOfStep({ of }: StepRun): Control | undefined {
     return choice('Fault', ['Without the fault', 'With the fault']);
   if (step.claim === 'stops') return choice('Fault', ['The fault of step 1', 'This fault']);
   const { before, now } = runLabelsOf(lesson, step);
-  return choice('Setting', [before, now].map(capitalised));
+  return choice('Setting', [before, now].map(capitalize));
 }

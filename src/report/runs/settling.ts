@@ -1,4 +1,5 @@
 /** Decides whether a run has settled, so that the rest of its window can be extrapolated from its steady end. */
+import { sum } from '../../kernel/shared/numbers';
 import { isRelevant } from '../../kernel/shared/params';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
@@ -51,8 +52,6 @@ export function requiredSteadyUs(sim: Simulation, endUs: number): number {
   });
   return Math.max(MIN_STEADY_US, ...chains);
 }
-
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 function quartersOf(values: readonly number[]): number[] {
   const size = values.length >> 2;

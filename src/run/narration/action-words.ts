@@ -8,7 +8,7 @@ import {
 } from '../../kernel/shared/input';
 import { formatDuration } from '../../kernel/shared/time';
 import type { Model } from '../../kernel/model';
-import { ratioText } from '../../scenario/text/wording';
+import { capitalize, ratioText } from '../../scenario/text/wording';
 import type { AnyNodeKind } from '../../kernel/contract';
 import type { RejectedAction, UserAction } from './user-action';
 import { fillTemplate, node, say } from '../shared/narration-parts';
@@ -78,10 +78,6 @@ export function actionNoun({ input }: UserAction): string {
       input.action
     ] ?? 'fault'
   );
-}
-
-function capitalize(word: string): string {
-  return word.charAt(0).toUpperCase() + word.slice(1);
 }
 
 function describeLinkFault({ action, target, args }: Input): NarrationPart[] {

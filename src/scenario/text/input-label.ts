@@ -15,7 +15,7 @@ import type { Model } from '../../kernel/model';
 import type { ParamSpec, ParamValue } from '../../kernel/shared/params';
 import { formatDuration } from '../../kernel/shared/time';
 import type { LabKnob } from '../lab/types';
-import { ratioText, spell, valueText } from './wording';
+import { capitalize, ratioText, spell, valueText } from './wording';
 
 type LabelledInput = Pick<Input, 'action' | 'target' | 'args'>;
 
@@ -130,10 +130,6 @@ function amountOf({ action, args: [value] }: Omit<LabelledInput, 'target'>): str
 export function faultTag(input: Omit<LabelledInput, 'target'>): string {
   if (input.action === 'spike' && input.args[0] === 0) return 'no traffic';
   return `${input.action} ${amountOf(input)}`.trim();
-}
-
-function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** The title and value of a setting as its control shows them. The node is named where others have the setting too. */

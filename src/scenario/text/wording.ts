@@ -7,6 +7,8 @@ export function counted(count: number, one: string, many = `${one}s`): string {
   return `${digits} ${count === 1 ? one : many}`;
 }
 
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
 /** A noun with `a` or `an`. Plural nouns, such as `events` or `news`, stay as they are. */
 export function withArticle(words: string): string {
   if (/^\w+[^su]s\b/.test(words)) return words;

@@ -1,7 +1,8 @@
 /** Positions the action bar against the box of what is selected, where it covers least. Pure. */
+import { clamp } from '../../../kernel/shared/numbers';
 import type { Size, Box, Point } from '../../../drawing/geometry';
 import { around } from '../../../drawing/widgets/marks';
-import { centreOf, clamp, coveredArea, nearestPointIn } from './place-card';
+import { centreOf, coveredArea, nearestPointIn } from './place-card';
 
 export interface BarSurroundings {
   window: Size;

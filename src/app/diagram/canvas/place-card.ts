@@ -1,4 +1,5 @@
 /** Positions a floating card near a link, by a grid search for the position that covers least. Pure. */
+import { clamp } from '../../../kernel/shared/numbers';
 import type { Size, Box, Point } from '../../../drawing/geometry';
 
 export interface Surroundings {
@@ -36,10 +37,6 @@ export function centreOf({ x, y, width, height }: Box): Point {
 
 function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
-}
-
-export function clamp(value: number, least: number, most: number): number {
-  return Math.max(least, Math.min(most, value));
 }
 
 export function nearestPointIn({ x, y, width, height }: Box, to: Point): Point {

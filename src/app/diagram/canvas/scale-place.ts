@@ -1,9 +1,10 @@
 /** Finds room for the buttons + and − of a group, and their label. Pure. */
+import { clamp } from '../../../kernel/shared/numbers';
 import { widthOf } from '../../../drawing/text/text-width';
 import { cheapest, inflateBox, unionOfBoxes } from '../../../drawing/layout/boxes';
 import type { Diagram } from '../../../drawing/layout/types';
 import { boxesOverlap, type Box } from '../../../drawing/geometry';
-import { clamp, coveredArea } from './place-card';
+import { coveredArea } from './place-card';
 import { boxesAlong } from './tag-place';
 
 export interface ScalableGroup {

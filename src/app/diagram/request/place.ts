@@ -1,6 +1,7 @@
 /** Finds room for the button of a client's card. Pure. */
+import { clamp } from '../../../kernel/shared/numbers';
 import { boxesOverlap, type Box } from '../../../drawing/geometry';
-import { centreOf, clamp, coveredArea } from '../canvas/place-card';
+import { centreOf, coveredArea } from '../canvas/place-card';
 import { gapBetween } from '../canvas/scale-place';
 import { inflateBox } from '../../../drawing/layout/boxes';
 

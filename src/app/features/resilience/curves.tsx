@@ -4,6 +4,7 @@
  */
 import { Play } from 'lucide-react';
 import { useState, type KeyboardEvent, type MouseEvent } from 'react';
+import { capitalize } from '../../../scenario/text/wording';
 import type { Futures, Mitigation } from '../../../report/shared/jobs';
 import {
   mostlyEndsWell,
@@ -14,7 +15,6 @@ import {
   worksUntilEnd,
   formatTenthsOfSec,
   describePoint,
-  sentenceCase,
   describeWorkingInterval,
 } from '../../../report/shared/no-return/no-return-words';
 import { Button } from '../../../ui/button';
@@ -110,7 +110,7 @@ function Lane({ analysis, curve, onPlay }: Props & { curve: MitigationCurve }) {
   return (
     <div className={styles.lane}>
       <span className={styles.rowTitle}>
-        {sentenceCase(mitigation.title)}{' '}
+        {capitalize(mitigation.title)}{' '}
         <em data-recovers={curve.saving !== null}>{describeWorkingInterval(analysis, curve)}</em>
       </span>
       <Button

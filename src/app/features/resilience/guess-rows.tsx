@@ -3,10 +3,10 @@
  * halved and doubled, one at a time, to see which findings still hold.
  */
 import { useEffect, useMemo, useState } from 'react';
+import { capitalize } from '../../../scenario/text/wording';
 import { analyzeSensitivity } from '../../../report/shared/guesses/guesswork';
 import type { Guessed, Guesswork } from '../../../report/shared/guesses/types';
 import {
-  capitalised,
   GUESSES_HEADING,
   untestedNotes,
   sensitivitySummary,
@@ -115,7 +115,7 @@ function Rows({ work: sensitivity }: { work: Guesswork }) {
     <div className={styles.resultList}>
       {visibleRows.map(({ guess, isFirst }) => (
         <div key={guess.target} className={styles.rowTitle}>
-          {isFirst ? `Measure first: ${guess.title}` : capitalised(guess.title)}{' '}
+          {isFirst ? `Measure first: ${guess.title}` : capitalize(guess.title)}{' '}
           <em>now {formatGuessValue(guess.value, guess)}</em>
           {[guess.halved, guess.doubled].map(
             (variation) =>

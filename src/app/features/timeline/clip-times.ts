@@ -1,4 +1,5 @@
 /** Computes the new start and end of a clip (an input on the timeline) that the user moves or resizes. Pure. */
+import { clamp } from '../../../kernel/shared/numbers';
 import type { Clip } from '../../../protocol/messages';
 
 /** The start and end of a clip. `untilUs` is null for an open-ended clip. */
@@ -50,8 +51,4 @@ function movedEnd(clip: Clip, by: number, headUs: number, rangeUs: number): Span
   const latest = clip.closedEarly ? end : Math.max(end, rangeUs);
   const to = clamp(end + by, atUs + MIN_LENGTH_US, latest);
   return clip.closedEarly && to === end ? { atUs, untilUs } : { atUs, untilUs: to };
-}
-
-function clamp(value: number, low: number, high: number): number {
-  return Math.max(low, Math.min(high, value));
 }

@@ -1,4 +1,5 @@
 /** Describes where the current run and a comparison run first differ, and decides when to search for that again. */
+import { capitalize } from '../../../scenario/text/wording';
 import type { Divergence, DifferingEvents } from '../../../protocol/messages';
 import { formatMoment } from '../../../drawing/text/format';
 import { useLab, type LabState, type DivergenceSearch } from './store';
@@ -51,8 +52,4 @@ function describeBothRuns(
   const sides = [`in ${ownName} ${here ?? absent}`, `in ${otherName} ${there ?? absent}`];
   const text = (here === null ? sides.reverse() : sides).join('; ');
   return both === undefined ? text : `in both, ${both}. Then ${text}`;
-}
-
-function capitalize(sentence: string): string {
-  return sentence.charAt(0).toUpperCase() + sentence.slice(1);
 }

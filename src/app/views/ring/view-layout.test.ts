@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { boxesOverlap } from '../../../drawing/geometry';
 import type { Member } from '../cluster/members';
 import { placeVotes } from './votes';
 import { LINK_GAP } from '../../../drawing/views/ring/layout';
-import { layoutRingView, overlap, touchesCircle } from './view-layout';
+import { layoutRingView, touchesCircle } from './view-layout';
 
 const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
 const CLIENTS = ['c1', 'c2'];
@@ -37,7 +38,7 @@ describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
     const { centres, nodeR, card, note } = layoutRingView(named(count), CLIENTS, width, height);
     const [places, r] = [[...centres.values()], nodeR + LINK_GAP];
     expect(nodeR).toBeGreaterThanOrEqual(count <= 5 ? 33 : 24);
-    expect(overlap(card, note)).toBe(false);
+    expect(boxesOverlap(card, note)).toBe(false);
     for (const [i, place] of places.entries()) {
       const { x, y } = place;
       expect(touchesCircle(card, place, r) || touchesCircle(note, place, r)).toBe(false);
@@ -52,7 +53,9 @@ describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
       const stage = layoutRingView(named(count), CLIENTS, width, height);
       for (let candidates = 1; candidates <= count; candidates++) {
         const boxes = placeVotes(election(count, candidates), stage).map(({ box }) => box);
-        expect(boxes.filter((box, i) => boxes.slice(i + 1).some((other) => overlap(box, other)))).toEqual([]);
+        expect(
+          boxes.filter((box, i) => boxes.slice(i + 1).some((other) => boxesOverlap(box, other))),
+        ).toEqual([]);
         if (count <= 5 && candidates === 1) expect(boxes).toHaveLength(count - 1);
       }
     }

@@ -1,5 +1,5 @@
 /** Lays out the whole ring view: the servers, their clients and the note on timers. Pure. */
-import type { Box, Point } from '../../../drawing/geometry';
+import { boxesOverlap, type Box, type Point } from '../../../drawing/geometry';
 import { layoutRing, LINK_GAP } from '../../../drawing/views/ring/layout';
 import type { ReachableServers } from './scene';
 
@@ -123,7 +123,7 @@ function placePartitionedClients(
         .sort((a, b) => b.score - a.score)
         .at(0)?.box ?? card;
     places.set(id, place);
-    freeBoxes = freeBoxes.filter((box) => !overlap(box, place));
+    freeBoxes = freeBoxes.filter((box) => !boxesOverlap(box, place));
   }
   return places;
 }
@@ -139,8 +139,4 @@ function pointsBetween(a: Point, b: Point): Point[] {
 export function touchesCircle({ x, y, width, height }: Box, centre: Point, r: number): boolean {
   const across = Math.max(x - centre.x, 0, centre.x - x - width);
   return Math.hypot(across, Math.max(y - centre.y, 0, centre.y - y - height)) < r;
-}
-
-export function overlap(a: Box, b: Box): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }

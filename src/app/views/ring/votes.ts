@@ -1,8 +1,8 @@
 /** Positions the vote responses that candidates have received, each on the link to its voter. Pure. */
-import type { Box } from '../../../drawing/geometry';
+import { boxesOverlap, type Box } from '../../../drawing/geometry';
 import type { Member } from '../cluster/members';
 import { chord, LINK_GAP } from '../../../drawing/views/ring/layout';
-import { overlap, touchesCircle, type RingViewLayout } from './view-layout';
+import { touchesCircle, type RingViewLayout } from './view-layout';
 
 export interface PlacedVote {
   candidate: string;
@@ -28,7 +28,7 @@ export function placeVotes(members: readonly Member[], { centres, nodeR }: RingV
   const candidates = members.filter(({ votes }) => votes.length > 0);
   const placed: PlacedVote[] = [];
   const isFree = (box: Box): boolean =>
-    !placed.some((other) => overlap(box, other.box)) &&
+    !placed.some((other) => boxesOverlap(box, other.box)) &&
     ![...centres.values()].some((centre) => touchesCircle(box, centre, nodeR + LINK_GAP - 4));
   const linkFractions = candidates.length > 1 ? NEAR_POSITIONS : MIDDLE_POSITIONS;
   const sizes = candidates.length > 2 ? [ICON_SIZE] : [LABELLED_SIZE, ICON_SIZE];

@@ -1,4 +1,5 @@
 /** Plans the background runs that compare several systems, and reduces their metrics to a table. Pure. */
+import { sum } from '../../../kernel/shared/numbers';
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { SweptRun } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/lab/experiment';
@@ -42,8 +43,6 @@ export function jobsOf({ systems, rows, seeds }: SideBySide): Omit<SweepJob, 'ta
     }),
   );
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /**
  * Reduces one run to a number, by `reads.as`. `runs`: 1 if the metric counted anything, else 0. `rise`: the count in

@@ -2,7 +2,7 @@
  * Formats the sensitivity analysis for the page, the command line and the clipboard. No conclusion is drawn about a
  * guess that was not tested.
  */
-import { counted } from '../../../scenario/text/wording';
+import { capitalize, counted } from '../../../scenario/text/wording';
 import { isSlight } from '../failures';
 import { groupBy } from '../fault-lists';
 import type { Report } from '../findings';
@@ -207,8 +207,6 @@ export function guessRows({ tried, measureFirst }: Guesswork): { guess: TriedGue
 export const sensitivitySummary = ({ says }: Guesswork): string =>
   says.filter((one, i) => i === 0 || !one.startsWith(VARIATION_OPENING)).join(' ');
 
-export const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
-
 /** A phrase for each setting: `the workers of api and db`. */
 export function mergeGuessTitles(guesses: readonly Guess[]): string[] {
   return groupBy(titles(guesses), (title) => /^(?:“.*”|.*) of /.exec(title)?.[0] ?? '').map(
@@ -230,7 +228,7 @@ export function listUntested({ untried, fixed }: Guesswork): { label: string; ph
 /** The same as notes below the rows. */
 export function untestedNotes(analysis: Guesswork): string[] {
   return listUntested(analysis).map(
-    ({ label, phrases: [first, ...rest] }) => `${label} ${[first, ...rest.map(capitalised)].join('. ')}.`,
+    ({ label, phrases: [first, ...rest] }) => `${label} ${[first, ...rest.map(capitalize)].join('. ')}.`,
   );
 }
 
@@ -239,7 +237,7 @@ export function guessesText(analysis: Guesswork): string {
     const changes = [guess.halved, guess.doubled].flatMap((variation) =>
       variation ? describeVariation(analysis, guess, variation) : [],
     );
-    const what = isFirst ? `Measure first: ${guess.title}` : capitalised(guess.title);
+    const what = isFirst ? `Measure first: ${guess.title}` : capitalize(guess.title);
     return `- ${what}, now ${formatGuessValue(guess.value, guess)}. ${changes.join(' ')}`;
   });
   return [

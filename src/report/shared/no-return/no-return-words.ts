@@ -1,6 +1,6 @@
 /** Formats the result of a search for the point of no return as sentences. */
 import { US_PER_S } from '../../../kernel/shared/time';
-import { counted } from '../../../scenario/text/wording';
+import { capitalize, counted } from '../../../scenario/text/wording';
 import type { Futures } from '../jobs';
 import {
   floorToGrid,
@@ -14,8 +14,6 @@ import {
 const NEGLIGIBLE_SHARE = 0.1;
 
 export const formatTenthsOfSec = (us: number): string => `${Number((us / US_PER_S).toFixed(1))} s`;
-
-export const sentenceCase = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const formatFailedRequests = (count: number): string =>
   counted(Math.round(Number(count.toPrecision(2))), 'failed request');
@@ -50,7 +48,7 @@ export function describeNoReturn(result: NoReturnAnalysis): { says: string; adds
       (curve, i) =>
         `${curve.rescue.title} ${i === 0 ? `${verbPhrase} ` : ''}${describeWorkingInterval(result, curve)}`,
     );
-    return each.length > 0 ? [`${sentenceCase(each.join(', '))}.`] : [];
+    return each.length > 0 ? [`${capitalize(each.join(', '))}.`] : [];
   };
   const sentences = [
     ...describeCurves(
@@ -103,13 +101,13 @@ function describeSelfRecovery({ luck, curves }: NoReturnAnalysis): { says: strin
   return {
     says: `There is no point of no return: the system recovers by itself${failed < 1 ? '' : `, after about ${formatFailedRequests(failed)}`}.`,
     adds: best
-      ? `${sentenceCase(best.title)} at ${formatTenthsOfSec(best.atUs)} would have left about ${formatFailedRequests(best.failed)}.`
+      ? `${capitalize(best.title)} at ${formatTenthsOfSec(best.atUs)} would have left about ${formatFailedRequests(best.failed)}.`
       : '',
   };
 }
 
 export function describePoint(title: string, { atUs, well }: Futures, futures: number): string {
-  return `${sentenceCase(title)} at ${formatTenthsOfSec(atUs)}: ${Math.round(well * futures)} of ${futures} continuations end well`;
+  return `${capitalize(title)} at ${formatTenthsOfSec(atUs)}: ${Math.round(well * futures)} of ${futures} continuations end well`;
 }
 
 export function describeFuturesMethod({

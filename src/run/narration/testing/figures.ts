@@ -2,6 +2,7 @@
  * A test oracle: parses each number in a narration, and recomputes it from the metrics. Totals of errors and
  * latencies come from the signals.
  */
+import { sum } from '../../../kernel/shared/numbers';
 import { cohortsBetween } from '../../../kernel/request-cohorts';
 import { US_PER_S } from '../../../kernel/shared/time';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/text/signal-format';
@@ -24,7 +25,6 @@ const NUMBER = String.raw`(?:\d[\d,.]*|${WORDS.slice(1).join('|')})`;
 const TIME = String.raw`([\d.]+ m?s)`;
 const numberOf = (word: string): number =>
   WORDS.includes(word.toLowerCase()) ? WORDS.indexOf(word.toLowerCase()) : Number(word.replaceAll(',', ''));
-const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
 const nowOf = ({ session }: NarrationSample): number => session.playheadUs / US_PER_S;
 
 const isTime = (words: string, ms: number): boolean =>

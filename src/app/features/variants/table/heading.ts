@@ -1,4 +1,5 @@
 /** The sentences above the table of variants: which faults were injected, and what was measured. */
+import { formatTime } from '../../../../drawing/charts/time-axis';
 import { clipsOf } from '../../../../run/shared/log';
 import { faultOf } from '../../../../scenario/lab/variants';
 import { counted } from '../../../../scenario/text/wording';
@@ -9,11 +10,6 @@ import type { TablePlan } from './plan';
 import type { OpenLab } from './user-run';
 
 const MAX_LISTED = 5;
-
-/** Rounded down, as the start of the window is. */
-function formatTime(us: number): string {
-  return `${Math.floor(us / 100_000) / 10} s`;
-}
 
 export function describeFaults({ lab, lesson, opened }: OpenLab, { user, rows }: TablePlan): string {
   const isOwn = user.inputs.length > 0;
