@@ -1,6 +1,5 @@
 /** Draws a figure of an essay at the playhead of its run. The size depends on neither time nor control. */
 import { around, box, group, text, type Mark } from '../drawing/widgets/marks';
-import { loadRenderers } from '../drawing/widgets/renderers';
 import { drawStill, type StillLayout } from '../drawing/stills/still';
 import { isCut } from '../kernel/network';
 import type { ChartPart, ColourKey, FigurePart, Look, StoryFigure } from '../scenario/lab/story-figure';
@@ -16,7 +15,6 @@ import type { Picture, Width } from './messages';
 import { snapshotOf } from './picture';
 import { amountOf, inkOf, viewOf } from './readings';
 import { FigureRun, partsOf, usOf, valuesOf, type LoadedFigure } from './run';
-import { widgetMarks } from './widget';
 
 const WIDTHS = { wide: 680, phone: 343 };
 const PADDING = { wide: 16, phone: 8 };
@@ -37,8 +35,6 @@ export async function surveyOf(loaded: LoadedFigure): Promise<Survey> {
   const { figure } = loaded;
   const parts = partsOf(figure);
   const flows = parts.filter((part) => part.is === 'flow');
-  const hasWidgets = flows.some(({ places }) => places.some(({ widget }) => widget));
-  if (hasWidgets || parts.some(({ is }) => is === 'widget')) await loadRenderers('all');
   const [words, peaks] = [new Map<string, string>(), new Map<ChartPart, number>()];
   for (const value of valuesOf(figure).keys()) {
     const run = new FigureRun(loaded, value);
@@ -129,7 +125,6 @@ function legendLines({ legend }: Survey, width: number): Mark[][] {
 async function drawPart(run: FigureRun, survey: Survey, part: FigurePart, room: Room): Promise<Mark[]> {
   if (part.is === 'flow') return drawFlow(run, part, room);
   if (part.is === 'chart') return brightened(drawChart(run, part, room, survey.peaks.get(part) ?? 0));
-  if (part.is === 'widget') return widgetMarks(viewOf(run).node(part.node), viewOf(run), part, room);
   const opening = part.is === 'view' ? { view: { id: part.view, share: 1 } } : part.opening;
   const key = JSON.stringify([opening, room]);
   const layout = survey.layouts.get(key) ?? new Map<string, unknown>();

@@ -1,14 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  appendToLog,
-  copyPlain,
-  createLog,
-  findNonPlainData,
-  logItem,
-  truncateLog,
-  type AppendLog,
-} from './plain';
+import { appendToLog, copyPlain, createLog, findNonPlainData, logItem, type AppendLog } from './plain';
 
 /** Any tree of plain data. */
 const plain = fc.letrec((tie) => ({
@@ -115,16 +107,6 @@ describe('append-only log', () => {
     ]);
   });
 
-  it('is cut to a length, and hides what was cut off', () => {
-    const log = logOf('a', 'b', 'c');
-    truncateLog(log, 5);
-    expect(read(log)).toBe('abc');
-    truncateLog(log, 1);
-    expect(logItem(log, 1)).toBeUndefined();
-    appendToLog(log, 'x');
-    expect(read(log)).toBe('ax');
-  });
-
   it('shares its items with copies until two of them go different ways', () => {
     const log = logOf('a', 'b');
     const checkpoint = copyPlain(log);
@@ -140,7 +122,7 @@ describe('append-only log', () => {
   it('keeps any number of branches apart, whatever they append and cut', () => {
     const step = fc.record({
       branch: fc.nat(5),
-      do: fc.constantFrom('append' as const, 'append' as const, 'cut' as const, 'fork' as const),
+      do: fc.constantFrom('append' as const, 'append' as const, 'fork' as const),
       amount: fc.nat(9),
     });
     fc.assert(
@@ -151,9 +133,6 @@ describe('append-only log', () => {
           if (what === 'append') {
             appendToLog(chosen.log, String(amount));
             chosen.twin += String(amount);
-          } else if (what === 'cut') {
-            truncateLog(chosen.log, amount);
-            chosen.twin = chosen.twin.slice(0, amount);
           } else if (branches.length < 6) branches.push({ log: copyPlain(chosen.log), twin: chosen.twin });
           for (const { log, twin } of branches) expect(read(log)).toBe(twin);
         }

@@ -50,11 +50,6 @@ export function appendToLog<T>(log: AppendLog<T>, item: T): void {
   log.length++;
 }
 
-/** Cuts the log to its first `length` items. */
-export function truncateLog(log: AppendLog<unknown>, length: number): void {
-  if (length < log.length) log.length = length;
-}
-
 /** The item at a position, or undefined beyond either end. */
 export function logItem<T>(log: AppendLog<T>, index: number): T | undefined {
   return index >= 0 && index < log.length ? log.items[index] : undefined;

@@ -3,7 +3,6 @@ import { around, box, flattenMarks, outline, text, type Mark } from '../../drawi
 import type { Cell, FigureView, NodeReading, Place } from '../../scenario/lab/story-figure';
 import { widthOf } from '../../drawing/text/text-width';
 import { inkOf } from '../readings';
-import { widgetMarks } from '../widget';
 import { dot, lookMarks, LOOKS, RADIUS, ring, type Point } from './looks';
 import type { Inside, Token } from './scene';
 
@@ -186,15 +185,10 @@ export function lineRows({ lines = [] }: Place, width: number): Row[] {
 
 /** All rows but the lines of text. */
 export function drawnRows(place: Place, width: number): Row[] {
-  const { backoffs, gauge, cells, widget, isRound } = place;
+  const { backoffs, gauge, cells, isRound } = place;
   const rows = stationRows(place, width);
   if (backoffs) rows.push(backoffsRow(backoffs, width));
   if (gauge && !isRound) rows.push(gaugeRow(width));
   if (cells) rows.push(cellsRow(cells, width));
-  if (widget)
-    rows.push({
-      height: widget.height,
-      draw: ({ node, view }) => widgetMarks(node, view, widget, { width, height: widget.height }),
-    });
   return rows;
 }

@@ -4,4 +4,4 @@
  */
 export { backUp, liveRows, planRestore, DELETED, type Backup } from './backups';
 export { resolveRegion, serversFor, WARM_ONE_IN, type Readiness, type Standby } from './readiness';
-export { homeOf, merge, safeAtUs, stamped, type WritesAt } from './writers';
+export { homeOf, merge, safeAtUs, stamped } from './writers';

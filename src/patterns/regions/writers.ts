@@ -1,8 +1,6 @@
 /** Writes in all regions: which region takes a write, which write of a key stays, and when it may be acknowledged. */
 import { includes, receive, type Copy, type Write } from '../consistency/index';
 
-export type WritesAt = 'primary' | 'nearest' | 'home';
-
 /** The only region that takes writes of a key. */
 export function homeOf(key: number, regions: readonly string[]): string | undefined {
   return regions.at(key % regions.length);

@@ -113,8 +113,6 @@ export interface Place {
    * row has fewer cells, unless it `wraps`. Pointers need a `lineGap` of 12 between the lines.
    */
   cells?: { most: number; width?: number; wraps?: boolean; lineGap?: number; read: OfNode<readonly Cell[]> };
-  /** A widget of a part in the `detail.ts` of its kind. */
-  widget?: { part: string; index?: number; height: number };
 }
 
 /**
@@ -164,15 +162,6 @@ export interface FlowPart extends Sized {
   colours?: readonly ColourKey[];
 }
 
-/** One widget of a node's card, without the card. */
-export interface WidgetPart extends Sized {
-  is: 'widget';
-  node: string;
-  /** The name of a part in the `detail.ts` of its kind, and which of its widgets: the first when left out. */
-  part: string;
-  index?: number;
-}
-
 /** A view that has a still, such as `ring` or `log-grid`, or any overview. It shrinks if it is too high. */
 export type PicturePart = Sized & ({ is: 'view'; view: string } | { is: 'overview'; opening: Opening });
 
@@ -192,7 +181,7 @@ export interface ChartPart extends Sized {
   limit?: { value: number; label: string };
 }
 
-export type FigurePart = FlowPart | WidgetPart | PicturePart | ChartPart;
+export type FigurePart = FlowPart | PicturePart | ChartPart;
 
 /** A fact at `atSec`, or else at the end of the figure. Metrics count from its own `fromSec`, or else from 0. */
 export type Shown = Fact & { atSec?: number };

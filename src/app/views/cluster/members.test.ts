@@ -38,20 +38,19 @@ describe('a member', () => {
   it('has a term, and the votes of its election', () => {
     const member = memberOf(standing);
     expect(member.epoch).toBe(4);
-    expect(member.elects).toBe(true);
     expect(describeVotes(member)).toBe('2 of 4 votes, s2 rejected');
   });
 
   it('has none of that when its kind tells none, or it is down', () => {
     const member = memberOf(glance('x', null));
-    expect(member).toEqual({ id: 'x', mode: null, epoch: null, elects: false, votes: [] });
+    expect(member).toEqual({ id: 'x', mode: null, epoch: null, votes: [] });
     expect(describeVotes(member)).toBe('');
   });
 
   it('may have a term where nobody votes', () => {
     expect(memberOf(glance('a', 'primary', { epoch: 7, votes: null }))).toMatchObject({
       epoch: 7,
-      elects: false,
+      votes: [],
     });
   });
 });

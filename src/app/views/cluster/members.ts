@@ -10,8 +10,6 @@ export interface Member {
   mode: { id: string; title: string } | null;
   /** The term, ballot or epoch. Null when the node is not running or its protocol has none. */
   epoch: number | null;
-  /** Tells whether the server takes part in elections. */
-  elects: boolean;
   /**
    * The votes in an election in which the node is a candidate, in the order of the members. Other nodes have none.
    */
@@ -26,7 +24,6 @@ export function memberOf(
     id,
     mode: mode && { id: roles[mode.id]?.look ?? mode.id, title: mode.title },
     epoch: picture?.epoch ?? null,
-    elects: picture !== null && picture.votes !== null,
     votes: picture?.votes ?? [],
   };
 }

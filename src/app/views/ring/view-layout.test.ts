@@ -25,7 +25,6 @@ function election(count: number, candidates: number): Member[] {
     id,
     mode: null,
     epoch: 1,
-    elects: true,
     votes:
       i < candidates
         ? ids.map((voter, j) => ({ voter, vote: j % candidates === i ? 'granted' : 'refused' }))
