@@ -1,5 +1,5 @@
 /** Brings the edits of a drawing into its run as inputs, so that the past of the run stays as it was. */
-import type { Input } from '../kernel/shared/input';
+import type { ActionName, Input } from '../kernel/shared/input';
 import { combinationProblem, namesIn } from '../kernel/shared/params';
 import type { Checked } from '../patterns/reading/checked';
 import { withGuesses } from '../scenario/system/guessed';
@@ -163,7 +163,7 @@ export function joined(kinds: Kinds, versions: Versions): Checked<Joined> {
   const nodes = [...kept, ...come.map((node) => ({ ...node, present: false }))];
   const links = joinedLinks(kinds, versions);
   if (tooManyNodes(nodes.length)) return { ok: false, problem: 'this run has no room for more components' };
-  const each = (action: string, some: ScenarioNode[]): Act[] =>
+  const each = (action: ActionName, some: ScenarioNode[]): Act[] =>
     some.filter(({ present }) => present !== false).map(({ id }) => ({ action, target: id, args: [] }));
   const acts = [
     ...each('join', come),

@@ -1,4 +1,4 @@
-import { actionSpec, ACTIONS } from '../kernel/shared/input';
+import { ACTION_NAMES, actionSpec, type ActionName } from '../kernel/shared/input';
 import type { ParamSpec, ParamSpecs } from '../kernel/shared/params';
 import type { Model } from '../kernel/model';
 import { sentRequestUsage } from '../kernel/shared/sent-request';
@@ -25,7 +25,7 @@ export async function helpForLab(subject: string, variant?: string): Promise<str
   lines.push('', 'Settings (--set <node or group>.<name>=<value>, --vary in a sweep, or the input set)');
   for (const [name, specs] of kindsByName(model)) lines.push(...knobLines(name, specs, model));
   lines.push('', 'Actions (--input "<time> <action> <target> [value]")');
-  for (const name of Object.keys(ACTIONS)) lines.push(`  ${name.padEnd(10)} ${actionLine(name)}`);
+  for (const name of ACTION_NAMES) lines.push(`  ${name.padEnd(10)} ${actionLine(name)}`);
   lines.push(...kindActionLines(model));
   const outcomes = outcomesFor(builtIn, found);
   if (outcomes.length > 0) lines.push('', `Outcomes (search ${subject} --outcome <id>)`);
@@ -72,15 +72,14 @@ function rangeOf(spec: ParamSpec): string {
   }
 }
 
-const MEANINGS: Readonly<Partial<Record<string, string>>> = {
+const MEANINGS: Readonly<Partial<Record<ActionName, string>>> = {
   crash: '. The machine powers off, and calls time out.',
   kill: '. The process ends: connections close, and new ones are refused at once.',
   traffic: '. While it is off, clients send only the requests of your inputs.',
 };
 
-function actionLine(name: string): string {
+function actionLine(name: ActionName): string {
   const spec = actionSpec(name);
-  if (!spec) return '';
   const target = {
     node: '<node>',
     source: '<source>',

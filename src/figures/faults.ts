@@ -1,7 +1,7 @@
 /** The word for a fault, on a node and in a chart. */
-import { ACTIONS, type Input } from '../kernel/shared/input';
+import { ACTIONS, type ActionName, type Input } from '../kernel/shared/input';
 
-const WORDS: Readonly<Partial<Record<string, string>>> = {
+const WORDS: Readonly<Partial<Record<ActionName, string>>> = {
   crash: 'down',
   kill: 'down',
   pause: 'paused',

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ACTIONS, type Input } from './shared/input';
+import { ACTION_NAMES, isLasting, type ActionName, type Input, type LastingAction } from './shared/input';
 import { localTimeUs } from './lifecycle';
 import { isCut, linkName } from './network';
 import { int, type ParamSpecs } from './shared/params';
@@ -62,7 +62,7 @@ const rules = (sim: Simulation): string[] =>
  * it.
  */
 const EFFECTS: Record<
-  string,
+  LastingAction,
   [target: string, args: Input['args'], read: (sim: Simulation) => unknown, off: unknown, on: unknown]
 > = {
   crash: ['a', [], (sim) => nodeIn(sim, 'a').up, true, false],
@@ -90,12 +90,7 @@ const EFFECTS: Record<
 };
 
 describe('every action that lasts', () => {
-  it('is in the table', () => {
-    const lasting = Object.entries(ACTIONS).filter(([, spec]) => spec.lasts);
-    expect(Object.keys(EFFECTS).sort()).toEqual(lasting.map(([name]) => name).sort());
-  });
-
-  it.each(Object.entries(EFFECTS))(
+  it.each(ACTION_NAMES.filter(isLasting).map((action) => [action, EFFECTS[action]] as const))(
     '[K-F1] [K-F2] %s works from its beginning to its end',
     (action, effect) => {
       const [target, args, read, off, on] = effect;
@@ -112,7 +107,7 @@ describe('every action that lasts', () => {
     },
   );
 
-  it.each(Object.entries(EFFECTS))(
+  it.each(ACTION_NAMES.filter(isLasting).map((action) => [action, EFFECTS[action]] as const))(
     '[K-F3] a muted %s does not exist',
     (action, [target, args, read, off]) => {
       const { sim } = tinyRun(world(), [{ ...during(5, 10, action, target, ...args), muted: true }], 7);
@@ -121,9 +116,9 @@ describe('every action that lasts', () => {
     },
   );
 
-  const healed = Object.entries(EFFECTS).map(
-    ([action, effect]) => [action, !['spike', 'set'].includes(action), effect] as const,
-  );
+  const healed = ACTION_NAMES.filter(isLasting)
+    .map((action) => [action, EFFECTS[action]] as const)
+    .map(([action, effect]) => [action, !['spike', 'set'].includes(action), effect] as const);
   it.each(healed)('[K-F4] %s is healed: %s', (action, ends, [target, args, read, off, on]) => {
     const { sim } = tinyRun(world(), [during(5, 20, action, target, ...args), at(8, 'heal')], 10);
     expect(read(sim)).toEqual(ends ? off : on);
@@ -134,7 +129,7 @@ describe('clips of one target', () => {
   const product = (values: number[]): number => values.reduce((sum, value) => sum * value, 1);
   const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
   const stacks: [
-    action: string,
+    action: ActionName,
     target: string,
     values: number[],
     read: (sim: Simulation) => number,
@@ -268,7 +263,7 @@ describe('what closes a clip', () => {
     ['heal', 'a<->b', without(all, 'cut a<->b'), ['a->b latency', 'c->a cut']],
     ['heal', 'a | c', without(all, 'partition a | c'), allRules],
     ['heal', '*', [], []],
-  ])('[K-F3] [K-F4] %s %s', (action, target, left, rulesLeft) => {
+  ] as const)('[K-F3] [K-F4] %s %s', (action, target, left, rulesLeft) => {
     const inputs = [
       at(1, 'isolate', 'b'),
       at(1, 'partition', 'a | c'),
@@ -308,8 +303,8 @@ describe('what closes a clip', () => {
 describe('what cannot be done', () => {
   const before = [at(1, 'crash', 'b'), at(1, 'pause', 'c'), at(1, 'cut', 'a->b')];
   it.each<[Input, string]>([
-    [at(5, 'explode', 'a'), 'There is no action called explode.'],
-    [at(5, 'constructor', 'a'), 'There is no action called constructor.'],
+    [at(5, 'explode' as ActionName, 'a'), 'There is no action called explode.'],
+    [at(5, 'constructor' as ActionName, 'a'), 'There is no action called constructor.'],
     [at(5, 'crash', 'z'), 'There is no node called z.'],
     [at(5, 'crash', 'others'), 'There is no node called others.'],
     [at(5, 'crash', 'd'), 'd is not present.'],

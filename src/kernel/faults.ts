@@ -6,11 +6,17 @@
 import { unaffectedBy } from './contract';
 import {
   actionSpec,
+  isLasting,
+  isLinkFault,
   parseLinkTarget,
   parseParamTarget,
   parseSides,
   takesDown,
+  type ActionName,
+  type ActionOn,
   type Input,
+  type LastingAction,
+  type LinkFault,
 } from './shared/input';
 import { inputProblem } from './input-check';
 import {
@@ -30,7 +36,7 @@ import { resolveSentRequest } from './shared/sent-request';
 import type { Simulation } from './simulation';
 import { findUnlinkedPair } from './shared/required-links';
 import { addNode, removeNode } from './scaling';
-import type { LinkRule, OpenClip, SimLink, SimNode } from './world';
+import type { OpenClip, SimLink, SimNode } from './world';
 import { recordAction } from './action-record';
 
 /** The beginning or the end of an input. */
@@ -66,26 +72,41 @@ export function applyEdge(sim: Simulation, edge: InputEdge): string | null {
 function beginInput(sim: Simulation, input: Input): string | null {
   const errorMessage = inputProblem(sim.model, input);
   if (errorMessage !== null) return errorMessage;
-  switch (actionSpec(input.action)?.target) {
-    case 'node':
-    case 'source':
-      return beginOnNode(sim, input);
-    case 'link':
-      return beginOnLink(sim, input);
-    case 'sides':
-      return partition(sim, input);
-    case 'param':
-      return setParam(sim, input);
-    case 'message':
-      return beginOnMessage(sim, input);
-    case 'onOff':
+  const { action } = input;
+  if (isLinkFault(action)) return beginOnLink(sim, { ...input, action });
+  switch (action) {
+    case 'restore':
+      return restore(sim, input.target);
+    case 'partition':
+      return partition(sim, { ...input, action });
+    case 'set':
+      return setParam(sim, { ...input, action });
+    case 'drop':
+    case 'delay':
+    case 'deliver':
+    case 'copy':
+      return beginOnMessage(sim, { ...input, action });
+    case 'traffic':
       return switchTraffic(sim, input);
-    default:
+    case 'heal':
       return heal(sim, input.target);
+    default:
+      return beginOnNode(sim, { ...input, action });
   }
 }
 
-function openClip(sim: Simulation, input: Input, node: number, value: ParamValue = 0, param = ''): void {
+type InputOf<Action extends ActionName> = Input & { action: Action };
+type LastingInput = InputOf<LastingAction>;
+type InstantOnNode = InputOf<Exclude<ActionOn<'node'>, LastingAction>>;
+type CombinedFault = 'slow' | 'drift' | 'memory' | 'spike';
+
+function openClip(
+  sim: Simulation,
+  input: LastingInput,
+  node: number,
+  value: ParamValue = 0,
+  param = '',
+): void {
   sim.world.clips.push({
     id: input.id,
     action: input.action,
@@ -97,16 +118,16 @@ function openClip(sim: Simulation, input: Input, node: number, value: ParamValue
   });
 }
 
-function beginOnNode(sim: Simulation, input: Input): string | null {
+function beginOnNode(sim: Simulation, input: InputOf<ActionOn<'node' | 'source'>>): string | null {
   const node = sim.node(input.target);
   const { index } = node;
   sim.touched[index]++;
   if (!node.present && input.action !== 'join' && input.action !== 'add') return `${node.id} is not present.`;
-  const instantResult = applyInstantOnNode(sim, node, input);
-  if (instantResult !== undefined) return instantResult;
+  const { action } = input;
+  if (!isLasting(action)) return applyInstantOnNode(sim, node, { ...input, action });
   const value = Number(input.args[0] ?? 0);
-  openClip(sim, input, index, value);
-  switch (input.action) {
+  openClip(sim, { ...input, action }, index, value);
+  switch (action) {
     case 'crash':
       node.crashes++;
       if (node.up) crashNode(sim, node, '');
@@ -127,14 +148,14 @@ function beginOnNode(sim: Simulation, input: Input): string | null {
       skewClock(sim, node, value);
       break;
     default:
-      applyCombinedClips(sim, node, input.action);
+      applyCombinedClips(sim, node, action);
   }
   const why = unaffectedBy(sim.kindOf(node), node.params)[input.action] as string | undefined;
   return why === undefined ? null : `${node.id} ${why}, so nothing changes.`;
 }
 
-/** Applies an action that does not last. @returns as `applyEdge` does, or undefined for an action that lasts */
-function applyInstantOnNode(sim: Simulation, node: SimNode, input: Input): string | null | undefined {
+/** Applies an action that does not last. @returns as `applyEdge` does */
+function applyInstantOnNode(sim: Simulation, node: SimNode, input: InstantOnNode): string | null {
   switch (input.action) {
     case 'restart': {
       const wasUp = node.up;
@@ -160,8 +181,6 @@ function applyInstantOnNode(sim: Simulation, node: SimNode, input: Input): strin
     case 'leave':
       sim.leave(node.id);
       return null;
-    default:
-      return undefined;
   }
 }
 
@@ -186,7 +205,7 @@ function runNodeAction(sim: Simulation, node: SimNode, { id, args }: Input): str
 }
 
 /** Computes the combined effect of the open clips of one action on a node. */
-function applyCombinedClips(sim: Simulation, node: SimNode, action: string): void {
+function applyCombinedClips(sim: Simulation, node: SimNode, action: CombinedFault): void {
   const openClips = sim.world.clips.filter((clip) => clip.action === action && clip.node === node.index);
   const product = openClips.reduce((factor, clip) => factor * Number(clip.value), 1);
   if (action === 'slow') setSlow(sim, node, product);
@@ -195,7 +214,8 @@ function applyCombinedClips(sim: Simulation, node: SimNode, action: string): voi
     const scenarioLimit = sim.model.nodes[node.index].memoryLimitBytes;
     node.memoryLimitBytes = Math.min(scenarioLimit, ...openClips.map((clip) => Number(clip.value)));
     if (node.memoryBytes > node.memoryLimitBytes) sim.die(node, OUT_OF_MEMORY);
-  } else if (action === 'spike') {
+  } else {
+    action satisfies 'spike';
     node.trafficFactor = product;
     if (node.up) sim.kindOf(node).onParams?.(sim.enter(node), node.state);
   }
@@ -203,7 +223,7 @@ function applyCombinedClips(sim: Simulation, node: SimNode, action: string): voi
 
 /** Stops all sources, absent ones included, with a spike of 0 each; or ends those spikes. */
 function switchTraffic(sim: Simulation, input: Input): string | null {
-  const stop = { ...input, id: 'traffic off', action: 'spike' };
+  const stop = { ...input, id: 'traffic off', action: 'spike' } as const;
   const isStop = ({ id }: OpenClip): boolean => id === stop.id;
   if (input.target === 'on') return endClips(sim, isStop) > 0 ? null : 'Traffic is on already.';
   if (sim.world.clips.some(isStop)) return 'Traffic is off already.';
@@ -215,27 +235,24 @@ function switchTraffic(sim: Simulation, input: Input): string | null {
   return null;
 }
 
-function addRule(link: SimLink, input: Input, kind: LinkRule['kind'], value: number): void {
+function addRule(link: SimLink, input: Input, kind: LinkFault, value: number): void {
   link.rules.push({ clip: input.id, kind, value, windowUs: kind === 'reorder' ? REORDER_WINDOW_US : 0 });
 }
 
 /** The longest extra delay of a message that a reordering link holds back. */
 const REORDER_WINDOW_US = 100_000;
 
-function beginOnLink(sim: Simulation, input: Input): string | null {
-  const links = linksOf(sim, input.target);
-  if (input.action === 'restore') {
-    const closedCount = endClips(
-      sim,
-      (clip) =>
-        actionSpec(clip.action)?.closedBy?.includes('restore') === true &&
-        links.some((link) => link.rules.some((rule) => rule.clip === clip.id)),
-    );
-    return closedCount > 0 ? null : `${input.target} has no fault to remove.`;
-  }
+function restore(sim: Simulation, target: string): string | null {
+  const rules = linksOf(sim, target).flatMap((link) => link.rules);
+  const isOnLink = ({ id, action }: OpenClip): boolean =>
+    isLinkFault(action) && rules.some(({ clip }) => clip === id);
+  return endClips(sim, isOnLink) > 0 ? null : `${target} has no fault to remove.`;
+}
+
+function beginOnLink(sim: Simulation, input: InputOf<LinkFault>): null {
   const value = Number(input.args[0] ?? 0);
   openClip(sim, input, -1, value);
-  for (const link of links) addRule(link, input, input.action as LinkRule['kind'], value);
+  for (const link of linksOf(sim, input.target)) addRule(link, input, input.action, value);
   return null;
 }
 
@@ -250,7 +267,7 @@ function linksOf({ model, world }: Simulation, target: string): SimLink[] {
   );
 }
 
-function partition(sim: Simulation, input: Input): string | null {
+function partition(sim: Simulation, input: InputOf<'partition'>): string | null {
   const sides = parseSides(input.target) ?? [];
   const side = (index: number): number => sides.findIndex((ids) => ids.includes(sim.model.nodes[index].id));
   const crossing = sim.world.links.filter(
@@ -262,7 +279,7 @@ function partition(sim: Simulation, input: Input): string | null {
   return cut.length > 0 ? null : `No link crosses ${input.target}, so nothing changes.`;
 }
 
-function beginOnMessage(sim: Simulation, input: Input): string | null {
+function beginOnMessage(sim: Simulation, input: InputOf<ActionOn<'message'>>): string | null {
   const [link, number] = input.target.split('#');
   const found = findInFlight(sim, linksOf(sim, link)[0], Number(number));
   if (!found) return `${input.target} is not in flight.`;
@@ -270,7 +287,7 @@ function beginOnMessage(sim: Simulation, input: Input): string | null {
   return null;
 }
 
-function setParam(sim: Simulation, input: Input): string | null {
+function setParam(sim: Simulation, input: InputOf<'set'>): string | null {
   const { node = '', param = '' } = parseParamTarget(input.target) ?? {};
   const members = sim.model.groups.get(node) ?? [];
   let value = input.args[0];
@@ -324,7 +341,7 @@ export function restartProcess(sim: Simulation, node: SimNode, by: string): void
 function heal(sim: Simulation, target: string): string | null {
   const healsAll = target === '' || target === '*';
   const node = healsAll ? undefined : sim.model.nodeIndex.get(target);
-  const isFault = (clip: OpenClip): boolean => actionSpec(clip.action)?.closedBy?.includes('heal') === true;
+  const isFault = (clip: OpenClip): boolean => actionSpec(clip.action).closedBy?.includes('heal') === true;
   let healedCount = endClips(
     sim,
     (clip) => isFault(clip) && (healsAll || clip.node === node || clip.target === target),
@@ -358,7 +375,7 @@ function endClip(sim: Simulation, clip: OpenClip): void {
     const members = sim.model.groups.get(parseParamTarget(clip.target)?.node ?? '') ?? [];
     for (const index of members) refreshParam(sim, world.nodes[index], clip.param);
   }
-  if (clip.node < 0) return;
+  if (clip.action === 'set' || clip.action === 'partition' || isLinkFault(clip.action)) return;
   const node = world.nodes[clip.node];
   sim.touched[clip.node]++;
   if (takesDown(clip.action)) {
@@ -367,5 +384,5 @@ function endClip(sim: Simulation, clip: OpenClip): void {
     if (node.died === '') restartNode(sim, node);
   } else if (clip.action === 'pause') resumeNode(sim, node);
   else if (clip.action === 'skew') skewClock(sim, node, -Number(clip.value));
-  else applyCombinedClips(sim, node, clip.action);
+  else if (clip.action !== 'isolate') applyCombinedClips(sim, node, clip.action);
 }

@@ -38,7 +38,7 @@ export type { Finding } from './finding';
 export type { Sampling } from './gauges';
 export type { LossCounting } from './losses';
 export { mix32, murmur3 } from './shared/hash';
-export { takesDown } from './shared/input';
+export { isHealing, takesDown, type ActionName, type LastingAction } from './shared/input';
 export {
   defineRawInvariant,
   type AnyInvariant,

@@ -5,6 +5,7 @@
 import {
   actionSpec,
   argProblem,
+  isActionName,
   parseLinkTarget,
   parseMessageTarget,
   parseParamTarget,
@@ -18,9 +19,10 @@ import { resolveSentRequest } from './shared/sent-request';
 /** The problem with an input, in a sentence, or null. */
 export function inputProblem(model: Model, input: Input): string | null {
   const { action, target, args } = input;
+  if (!isActionName(action)) return `There is no action called ${String(action)}.`;
   const errorMessage = argProblem(action, args);
   if (errorMessage !== null) return errorMessage;
-  switch (actionSpec(action)?.target) {
+  switch (actionSpec(action).target) {
     case 'node':
     case 'source':
       return nodeProblem(model, target) ?? kindProblem(model, input);
@@ -51,8 +53,6 @@ export function inputProblem(model: Model, input: Input): string | null {
         ? null
         : `There is no node or link called ${target}.`;
     }
-    case undefined:
-      return `There is no action called ${action}.`;
   }
 }
 

@@ -2,6 +2,7 @@
  * The network: one-way links with latency, bandwidth and fault rules. A rule may pass, delay, duplicate or drop each
  * message. Rules are applied in order and their delays add up.
  */
+import type { ActionOn } from './shared/input';
 import { sample } from './distributions';
 import { isGood, type Message, type NodeId, type Status } from './message';
 import { REQUEST_SENT } from './invariant';
@@ -255,23 +256,28 @@ export function findInFlight(sim: Simulation, link: SimLink, number: number): In
   return found;
 }
 
+type MessageAction = ActionOn<'message'>;
+
 /** Carries out a user's action on a message in flight. */
-export function applyMessageAction(sim: Simulation, found: InFlight, action: string, byUs: number): void {
+export function applyMessageAction(
+  sim: Simulation,
+  found: InFlight,
+  action: MessageAction,
+  byUs: number,
+): void {
   const { queue, nowUs } = sim.world;
   const { message, handle, arrivesAtUs } = found;
-  if (action === 'drop') {
-    cancelEvent(queue, handle);
-    sim.drop(message, 'input');
-  } else if (action === 'delay') moveEvent(queue, handle, Math.max(arrivesAtUs, nowUs) + byUs);
-  else if (action === 'deliver') moveEvent(queue, handle, nowUs);
-  else
-    sim.schedule(
-      Math.max(arrivesAtUs, nowUs),
-      EVENT.deliver,
-      sim.world.links[message.link].to,
-      message.link,
-      message,
-    );
+  const dueUs = Math.max(arrivesAtUs, nowUs);
+  const effects: Record<MessageAction, () => void> = {
+    drop: () => {
+      cancelEvent(queue, handle);
+      sim.drop(message, 'input');
+    },
+    delay: () => moveEvent(queue, handle, dueUs + byUs),
+    deliver: () => moveEvent(queue, handle, nowUs),
+    copy: () => sim.schedule(dueUs, EVENT.deliver, sim.world.links[message.link].to, message.link, message),
+  };
+  effects[action]();
 }
 
 /** The two nodes of a link, written as in inputs: `lb->s1`. */

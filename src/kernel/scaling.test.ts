@@ -54,7 +54,7 @@ describe('scaling a group', () => {
     expect(seen[0]).toBe('1500 a');
   });
 
-  it.each(['crash', 'pause'])('[K-G7] a removal goes on after a %s', (fault) => {
+  it.each(['crash', 'pause'] as const)('[K-G7] a removal goes on after a %s', (fault) => {
     const { isPresentAt } = run([at(100, 'remove', 'b'), during(200, 5000, fault, 'b')]);
     expect([isPresentAt(4999, 'b'), isPresentAt(5000, 'b')]).toEqual([true, false]);
   });
@@ -67,7 +67,7 @@ describe('scaling a group', () => {
     expect([isPresentAt(1350, 'b'), calls]).toEqual([true, 2]);
   });
 
-  it.each(['crash', 'pause'])('[K-G6] a peer is not in service during a %s', (fault) => {
+  it.each(['crash', 'pause'] as const)('[K-G6] a peer is not in service during a %s', (fault) => {
     const { refusals, isPresentAt } = run([during(1, 500, fault, 'a'), at(2, 'remove', 'b')]);
     expect([isPresentAt(900, 'b'), refusals]).toEqual([true, ['b is the last one in service.']]);
   });

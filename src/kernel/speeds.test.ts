@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Input } from './shared/input';
+import type { ActionName, Input } from './shared/input';
 import { localTimeUs } from './lifecycle';
 import { at, during, MS, nodeIn, tinyKind, tinyRun } from './testing/tiny';
 
@@ -17,7 +17,7 @@ function doneAt(fromMs: number, needsMs: number, speeds: [fromMs: number, speed:
   return Infinity;
 }
 
-const clips = (...actions: [string, number][]) =>
+const clips = (...actions: [ActionName, number][]) =>
   fc
     .array(fc.tuple(fc.nat(40), fc.integer({ min: 1, max: 40 }), fc.constantFrom(...actions)), {
       maxLength: 5,

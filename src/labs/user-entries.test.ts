@@ -1,5 +1,6 @@
 /** A request that the user sends to a protocol: what is said about its fate, and the steps that follow it. */
 import { describe, expect, it } from 'vitest';
+import type { ActionName } from '../kernel/shared/input';
 import { diskOf, stateOf, US_PER_MS, US_PER_S, type SeenNode } from '../kernel/index';
 import { invariantStatuses } from '../kernel/invariant';
 import { isLong } from '../kernel/testing/effort';
@@ -19,7 +20,7 @@ import { pressNext, saysOf } from './testing/steps';
 
 const SERVERS = ['s1', 's2', 's3', 's4', 's5'];
 
-function act(session: Session, action: string, target: string, ...args: string[]): number {
+function act(session: Session, action: ActionName, target: string, ...args: string[]): number {
   const { atUs } = session.act({ action, target, args }).input;
   session.advance(atUs);
   return atUs;

@@ -83,6 +83,6 @@ export function lacksIn(
   const targets = [...Object.keys(knobs), ...axes.map(({ target }) => target)];
   return lacksOf(buildModel(catalogue, scenario), [
     ...inputs,
-    ...targets.map((target) => ({ action: 'set', target, args: [''] })),
+    ...targets.map((target) => ({ action: 'set' as const, target, args: [''] })),
   ]);
 }

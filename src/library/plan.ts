@@ -97,7 +97,11 @@ export function readInputs(
   earlier: readonly Input[] = [],
 ): Input[] {
   if (texts.length === 0) return [];
-  const settings = Object.entries(knobs).map(([target, value]) => ({ action: 'set', target, args: [value] }));
+  const settings = Object.entries(knobs).map(([target, value]) => ({
+    action: 'set' as const,
+    target,
+    args: [value],
+  }));
   let model = [...settings, ...earlier].reduce(withSetting, buildModel(host.catalogue, scenario));
   const valueOf = valueIn(host, scenario);
   // No input of a recording has such an id.

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { ActionName } from '../kernel/shared/input';
 import { nodeKinds } from '../nodes/index';
 import { LINK_FRAME_STRIDE, MESSAGE_STRIDE, PROTOCOL_VERSION } from '../protocol/messages';
 import { createLog, currentBranch } from '../run/shared/log';
@@ -221,7 +222,6 @@ describe('acting', () => {
   });
 
   it.each([
-    ['an action that is not known', 'tickle', 'back', []],
     ['a node that is not there', 'crash', 'nobody', []],
     ['an argument out of range', 'slow', 'back', [-1]],
     ['no argument', 'latency', 'front->back', []],
@@ -229,14 +229,25 @@ describe('acting', () => {
     ['not a setting', 'set', 'back.colour', [3]],
     ['a value out of range', 'set', 'back.workers', [0.5]],
     ['no such message', 'drop', 'front->back#999999', []],
-  ])('%s is refused once, in a sentence, and the run goes on', async (_what, action, target, args) => {
+  ] as const)(
+    '%s is refused once, in a sentence, and the run goes on',
+    async (_what, action, target, args) => {
+      const rig = await rigAt(SECOND_US);
+      await rig.ask('act', { action, target, args });
+      rig.tick(100, 1);
+      expect(rig.lastFrame.refusals).toEqual([expect.stringMatching(/^.{5,}\.$/)]);
+      rig.tick(100, 1);
+      expect(rig.lastFrame.refusals).toEqual([]);
+      expect(rig.lastFrame.position.us).toBe(SECOND_US + 200_000);
+    },
+  );
+
+  it('an action that is not known is refused in a sentence, and the run goes on', async () => {
     const rig = await rigAt(SECOND_US);
-    await rig.ask('act', { action, target, args });
+    const asked = rig.ask('act', { action: 'tickle' as ActionName, target: 'back', args: [] });
+    await expect(asked).rejects.toThrow('There is no action called tickle.');
     rig.tick(100, 1);
-    expect(rig.lastFrame.refusals).toEqual([expect.stringMatching(/^.{5,}\.$/)]);
-    rig.tick(100, 1);
-    expect(rig.lastFrame.refusals).toEqual([]);
-    expect(rig.lastFrame.position.us).toBe(SECOND_US + 200_000);
+    expect(rig.lastFrame).toMatchObject({ refusals: [], position: { us: SECOND_US + 100_000 } });
   });
 });
 

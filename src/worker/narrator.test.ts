@@ -3,7 +3,7 @@ import type { Narration } from '../protocol/messages';
 import { createLog } from '../run/shared/log';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';
 
-const crash = { action: 'crash', target: 'back', args: [] };
+const crash = { action: 'crash' as const, target: 'back', args: [] };
 
 const textOf = (narration: Narration | null | undefined): string | undefined =>
   narration?.parts.map(({ text }) => text).join('');
@@ -45,7 +45,7 @@ describe('the line', () => {
   });
 
   it('is the same in a run that is opened long after the action as in one that was played there', async () => {
-    const spike = { action: 'spike', target: 'clients', args: [3] };
+    const spike = { action: 'spike' as const, target: 'clients', args: [3] };
     const inputs = [spike, crash].map((act, i) => ({
       ...act,
       id: `i${i + 1}`,

@@ -42,7 +42,7 @@ function mustBeGiven(kinds: Kinds, { scenario, inputs }: Made): Set<DrawnCard> {
   const isNamed = (card: DrawnCard): boolean => {
     const own = inputs.filter((input) => namesIn(input).some((name) => cardOf(scenario, name) === card));
     const isPlain = ({ action, target }: Input): boolean =>
-      actionSpec(action)?.target === 'node' &&
+      actionSpec(action).target === 'node' &&
       !['join', 'add', 'remove'].includes(action) &&
       target === own[0].target &&
       card.members.some(({ id }) => id === target);
@@ -99,7 +99,7 @@ function unsolved(kinds: Kinds, node: ScenarioNode, isGiven: (name: string) => b
 
 /** Inputs on single messages and requests mean nothing in another design. */
 export const isRepeatable = ({ action, args, muted }: Input): boolean =>
-  !muted && actionSpec(action)?.target !== 'message' && !isSentRequest({ action, args });
+  !muted && actionSpec(action).target !== 'message' && !isSentRequest({ action, args });
 
 /**
  * A challenge whose targets any design meets. `fitted` tightens them.

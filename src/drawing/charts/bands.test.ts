@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry';
-import { ACTIONS, type ActionSpec, type Input } from '../../kernel/shared/input';
+import { ACTION_NAMES, actionSpec, type ActionSpec, type Input } from '../../kernel/shared/input';
 import { isLong } from '../../kernel/testing/effort';
 import { loadLab } from '../../labs/index';
 import { testedLabs } from '../../labs/testing/open-lab';
@@ -108,17 +108,17 @@ function anyInput({ nodes, links, params, knobs }: Awaited<ReturnType<typeof nam
     message: links.map(({ from, to }) => `${from}->${to}#7`),
     sides: ids.slice(1).map((_, i) => `${ids.slice(0, i + 1).join()} | ${ids.slice(i + 1).join()}`),
   };
-  const faults = Object.entries<ActionSpec>(ACTIONS).map(([action, { target: aim, arg }]) =>
-    action === 'do'
-      ? []
-      : (targets[aim] ?? []).map((target) => ({ action, target, args: arg ? [arg.default] : [] })),
-  );
+  const faults = ACTION_NAMES.map((action) => {
+    const { target: aim, arg } = actionSpec(action);
+    if (action === 'do') return [];
+    return (targets[aim] ?? []).map((target) => ({ action, target, args: arg ? [arg.default] : [] }));
+  });
   const custom = nodes.flatMap(({ id, actions }) =>
-    actions.map(({ name }) => ({ action: 'do', target: id, args: [name] })),
+    actions.map(({ name }) => ({ action: 'do' as const, target: id, args: [name] })),
   );
   const settings = nodes.flatMap(({ id, group, kind }) =>
     Object.entries(params[kind]).flatMap(([param, spec]) =>
-      [`${id}.${param}`, `${group}.${param}`].flatMap((target) =>
+      [`${id}.${param}`, `${group}.${param}`].flatMap<Aim>((target) =>
         spec.type === 'ref' || spec.type === 'name' ? [] : { action: 'set', target, args: [spec.default] },
       ),
     ),

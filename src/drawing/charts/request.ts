@@ -1,4 +1,5 @@
 /** Builds the request that the row of charts sends to the worker for its data. */
+import { takesDown } from '../../kernel/shared/input';
 import type { Clip, RunDescription, ChartRowRequest } from '../../protocol/messages';
 import { currentChartId, gridAt, PLAIN_GRID, scopeOf, type SignalScope } from '../../scenario/lab/signals';
 import type { Lab } from '../../scenario/lab/types';
@@ -33,7 +34,7 @@ export function hasRequests({ nodes }: Pick<RunDescription, 'nodes'>): boolean {
 
 /** Whether the inputs of a run take a node down, or isolate one. */
 export function hasOutage(inputs: readonly Clip['input'][]): boolean {
-  return inputs.some(({ action, muted }) => !muted && ['crash', 'kill', 'isolate'].includes(action));
+  return inputs.some(({ action, muted }) => !muted && (takesDown(action) || action === 'isolate'));
 }
 
 type ScopeConfig = Omit<RowConfig, 'charts'>;

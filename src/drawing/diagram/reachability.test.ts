@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { ActionName } from '../../kernel/shared/input';
 import { unreachableNodes } from './reachability';
 
 const NODES = ['a', 'b', 'c', 'd'].map((id) => ({ id, life: 'up' as const, paused: false, isolated: false }));
@@ -16,7 +17,7 @@ describe('out of reach', () => {
   });
 
   it('depends on who asks', () => {
-    const seen = (action: string, target: string) =>
+    const seen = (action: ActionName, target: string) =>
       ['a', 'd', null].map((from) => unreachableNodes(NODES, [{ action, target }], from));
     expect(seen('partition', 'a | b, c')).toEqual([['b', 'c'], [], ['a']]);
     expect(seen('cut', 'b->a')).toEqual([['b'], [], []]);

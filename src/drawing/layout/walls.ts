@@ -1,7 +1,8 @@
 /** Computes the outlines ("walls") around the smaller side of a network partition, and the labels of faults. Pure. */
-import { parseSides } from '../../kernel/shared/input';
+import { isFaultName, parseSides } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
 import type { Clip } from '../../protocol/messages';
+import { FAULT_LABELS } from '../../scenario/text/input-label';
 import { boxesOverlap, type Box } from '../geometry';
 import type { Diagram } from './types';
 import { inflateBox, unionOfBoxes } from './boxes';
@@ -52,26 +53,9 @@ export function wallsAround(ids: readonly string[], { cards, height }: Diagram):
   });
 }
 
-/** Any other fault is labelled with the name of its action. */
-const FAULT_NAMES: Readonly<Partial<Record<string, string>>> = {
-  crash: 'crashed',
-  kill: 'killed',
-  pause: 'paused',
-  isolate: 'isolated',
-  slow: 'slowed',
-  skew: 'clock skew',
-  drift: 'clock drift',
-  memory: 'memory limit',
-  cut: 'link cut',
-  latency: 'added delay',
-  loss: 'message loss',
-  duplicate: 'duplicated messages',
-  reorder: 'reordered messages',
-};
-
 /** `partition, 3.00 to 3.40 s`, with as many digits as a short fault needs. */
 export function faultLabel({ input: { action, atUs }, endsAtUs }: Fault, otherSide = ''): string {
-  const name = (FAULT_NAMES[action] ?? action) + otherSide;
+  const name = (isFaultName(action) ? FAULT_LABELS[action].noun : action) + otherSide;
   const durationUs = (endsAtUs ?? Infinity) - atUs;
   const time = (us: number): string => (us / US_PER_S).toFixed(durationUs < 10_000 ? 3 : 2);
   return endsAtUs === null

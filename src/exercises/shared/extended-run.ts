@@ -1,5 +1,5 @@
 /** Plays a run past its usual end, and records its faults and further requests as inputs. */
-import type { Input } from '../../kernel/shared/input';
+import type { ActionName, Input } from '../../kernel/shared/input';
 import { stateOf } from '../../kernel/kinds';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/shared/time';
@@ -64,14 +64,14 @@ export class ExtendedRun {
   }
 
   /** Without a duration, the fault lasts until `end`. @returns the id of its input */
-  begin(action: string, node: string, forUs?: number): string {
+  begin(action: ActionName, node: string, forUs?: number): string {
     const others = this.plan.aim.nodes.filter((id) => id !== node);
     const target = action === 'partition' ? `${node} | ${others.join()}` : node;
     return this.add({ action, target, args: [], untilUs: forUs === undefined ? null : this.nowUs + forUs });
   }
 
   /** A fault of a link or a partition, which lasts until `end`. @returns the id of its input */
-  disturb(action: string, target: string, ...args: number[]): string {
+  disturb(action: ActionName, target: string, ...args: number[]): string {
     return this.add({ action, target, args, untilUs: null });
   }
 

@@ -2,7 +2,7 @@
  * Extends some seeds past their usual end, for bugs that need time or volume. The stretches are as long as
  * a budget of events allows, so they depend on the code. The inputs that result reproduce the run.
  */
-import type { Input } from '../../kernel/shared/input';
+import type { ActionName, Input } from '../../kernel/shared/input';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { FURTHER_REQUESTS } from '../../nodes/own-code/own-clients/extension';
@@ -50,7 +50,7 @@ function extensionOf(seed: number, { aim: { actions, stores } }: ExtensionPlan):
     return (stores || seed % 100 === 17) && (actions.includes('loss') || actions.includes('latency'))
       ? lateRetries
       : null;
-  const outages = ['pause', 'partition', 'crash'].filter((action) => actions.includes(action));
+  const outages = (['pause', 'partition', 'crash'] as const).filter((action) => actions.includes(action));
   // Nodes that share a store have no messages that a partition could stop.
   const usable = stores ? outages.filter((action) => action !== 'partition') : outages;
   return (run, turn) => {
@@ -120,7 +120,7 @@ function quiet(run: ExtendedRun, pausesAll: boolean): void {
 }
 
 /** A node is away for long, in the middle of its work, and the others get requests before it returns. */
-function outage(run: ExtendedRun, action: string): void {
+function outage(run: ExtendedRun, action: ActionName): void {
   const { nodes, stores } = run.plan.aim;
   const sinceUs = run.nowUs;
   // Few requests, since their retries use up the budget.
@@ -139,7 +139,7 @@ function outage(run: ExtendedRun, action: string): void {
 }
 
 /** Many requests to one node, which later restarts. Another may be away meanwhile, and must catch up. */
-function burst(run: ExtendedRun, action?: string): void {
+function burst(run: ExtendedRun, action?: ActionName): void {
   const { exercise, aim } = run.plan;
   const faults = action ? [run.begin(action, aim.nodes[aim.nodes.length - 1])] : [];
   run.send('burst', exercise.burst);

@@ -1,4 +1,4 @@
-import type { Input } from '../../kernel/shared/input';
+import type { ActionName, Input } from '../../kernel/shared/input';
 import { CLIENTS } from '../../nodes/own-code/messages';
 import { isClientAction } from '../../nodes/own-code/own-clients/extension';
 import { ASK_FROM_US, ASK_UNTIL_US, FAULT_SETS } from '../../nodes/own-code/shared/rules';
@@ -11,7 +11,10 @@ import { nodeIdsOf } from './scenario';
 import type { FaultKind, Trial, Tried } from './types';
 
 /** The actions of each kind, its title, and what one of its faults is called. */
-const KINDS: Record<FaultKind, { actions: readonly string[]; title: string; one: string; many?: string }> = {
+const KINDS: Record<
+  FaultKind,
+  { actions: readonly ActionName[]; title: string; one: string; many?: string }
+> = {
   crash: { actions: ['crash'], title: 'crashes', one: 'crash', many: 'crashes' },
   pause: { actions: ['pause'], title: 'pauses', one: 'pause' },
   partition: { actions: ['partition'], title: 'partitions', one: 'partition' },
@@ -22,7 +25,7 @@ const KINDS: Record<FaultKind, { actions: readonly string[]; title: string; one:
 };
 export const FAULT_KINDS = Object.keys(KINDS) as FaultKind[];
 
-const kindOf = (action: string): FaultKind | undefined =>
+const kindOf = (action: ActionName): FaultKind | undefined =>
   FAULT_KINDS.find((kind) => KINDS[kind].actions.includes(action));
 
 /** The faults of an exercise. They hit only its nodes, and end when the clients stop asking. */
@@ -43,7 +46,7 @@ export function aimOf(exercise: Exercise, without: readonly FaultKind[] = []): A
 
 /** A run for each node, in which that node is down, or else paused, as long as the clients ask. */
 export function outagesOf({ nodes, actions, fromUs, untilUs }: Aim): Trial[] {
-  const action = ['crash', 'pause'].find((one) => actions.includes(one));
+  const action = (['crash', 'pause'] as const).find((one) => actions.includes(one));
   if (!action) return [];
   const outage = { id: 'f1', atUs: fromUs, untilUs, action, args: [], muted: false };
   return nodes.map((target) => ({ seed: 1, inputs: [{ ...outage, target }] }));

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Input } from '../../kernel/shared/input';
 import { labRevision } from '../../scenario/formats/revision';
 import type { Program } from '../../scenario/system/types';
 import { labOf } from './lab';
@@ -106,7 +107,7 @@ describe('a program for Maelstrom', () => {
   });
 
   it('is not troubled by a kept failure of other names', async () => {
-    const inputs = [
+    const inputs: Input[] = [
       { id: 'i1', atUs: 1e6, untilUs: 2e6, action: 'crash', target: 'n1', args: [], muted: false },
     ];
     const run = await runnerFor('echo', js(program.source.replace('echo: dest', 'echo: body.echo')));

@@ -48,7 +48,7 @@ describe('the limits of Gossip Glomers', { timeout: 30_000 }, () => {
       node.on('generate', () => node.rpc('n1', { type: 'next' }));`);
     const run = await runnerFor('ids', under(central));
     const fault = { id: 'f1', atUs: 1e6, untilUs: 4e6, args: [], muted: false };
-    const cut = { seed: 1, inputs: [{ ...fault, action: 'partition', target: 'n1|n2,n3' }] };
+    const cut = { seed: 1, inputs: [{ ...fault, action: 'partition' as const, target: 'n1|n2,n3' }] };
     expect(run({ seed: 1, inputs: [], isBaseline: true }).failure).toBeNull();
     expect(run({ seed: 1, inputs: [{ ...fault, action: 'pause', target: 'n1' }] }).failure).toBeNull();
     expect(run(cut).failure?.says).toContain('Every request must succeed');

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
-  ACTIONS,
+  ACTION_NAMES,
   actionSpec,
   argProblem,
+  isActionName,
   parseLinkTarget,
   parseMessageTarget,
   parseParamTarget,
@@ -10,16 +11,16 @@ import {
 } from './input';
 
 describe('actions', () => {
-  it.each(Object.entries(ACTIONS))('%s: its default fits, and what closes it is an instant', (name, spec) => {
-    const { arg, closedBy = [] } = actionSpec(name) ?? { arg: undefined };
+  it.each(ACTION_NAMES)('%s: its default fits, and what closes it is an instant', (name) => {
+    const { arg, closedBy = [], lasts } = actionSpec(name);
     if (arg) expect(argProblem(name, [arg.default])).toBeNull();
-    for (const closer of closedBy) expect(actionSpec(closer)).toMatchObject({ lasts: false });
-    if (!spec.lasts) expect(closedBy).toEqual([]);
+    for (const closer of closedBy)
+      expect(isActionName(closer) && actionSpec(closer)).toMatchObject({ lasts: false });
+    if (!lasts) expect(closedBy).toEqual([]);
   });
 
   it.each(['toString', '__proto__', 'constructor', '', 'Crash'])('%j is none', (name) => {
-    expect(actionSpec(name)).toBeUndefined();
-    expect(argProblem(name, [])).toBeNull();
+    expect(isActionName(name)).toBe(false);
   });
 
   it.each([
@@ -35,7 +36,7 @@ describe('actions', () => {
     ['crash', [7], null],
     ['set', ['anything'], null],
     ['do', ['anything'], null],
-  ])('[K-F9] %s %j: %s', (action, args, problem) => {
+  ] as const)('[K-F9] %s %j: %s', (action, args, problem) => {
     expect(argProblem(action, args)).toBe(problem);
   });
 });

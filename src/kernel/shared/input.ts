@@ -10,7 +10,7 @@ export interface Input {
   atUs: number;
   /** When it ends; null for a clip without a set end, and for an input that does not last. */
   untilUs: number | null;
-  action: string;
+  action: ActionName;
   target: string;
   args: readonly ParamValue[];
   /** A muted input stays in the log but has no effect. */
@@ -38,8 +38,10 @@ export interface ActionSpec {
 const HOUR_US = 3_600 * US_PER_S;
 
 const HEAL = ['heal'] as const;
+const NODE_FAULT = { target: 'node', lasts: true, closedBy: HEAL } as const;
+const LINK_FAULT = { target: 'link', lasts: true, closedBy: ['restore', ...HEAL] } as const;
 
-/** Every action an input can have. */
+/** Every action an input can have. To add one, see `docs/adding-a-fault.md`. */
 export const ACTIONS = {
   crash: { target: 'node', lasts: true, closedBy: ['restart', ...HEAL], title: 'Crash' },
   kill: { target: 'node', lasts: true, closedBy: ['restart', ...HEAL], title: 'Kill the process' },
@@ -47,60 +49,40 @@ export const ACTIONS = {
   pause: { target: 'node', lasts: true, closedBy: ['resume', ...HEAL], title: 'Pause' },
   resume: { target: 'node', lasts: false, title: 'Resume' },
   slow: {
-    target: 'node',
-    lasts: true,
-    closedBy: HEAL,
+    ...NODE_FAULT,
     arg: { unit: 'factor', title: 'times slower', default: 5, min: 0.01, max: 1000 },
     title: 'Slow down',
   },
   skew: {
-    target: 'node',
-    lasts: true,
-    closedBy: HEAL,
+    ...NODE_FAULT,
     arg: { unit: 'duration', title: 'ahead', default: 500_000, min: -24 * HOUR_US, max: 24 * HOUR_US },
     title: 'Skew clock',
   },
   drift: {
-    target: 'node',
-    lasts: true,
-    closedBy: HEAL,
+    ...NODE_FAULT,
     arg: { unit: 'factor', title: 'clock rate', default: 1.1, min: 0.01, max: 100 },
     title: 'Drift clock',
   },
   memory: {
-    target: 'node',
-    lasts: true,
-    closedBy: HEAL,
+    ...NODE_FAULT,
     arg: { unit: 'bytes', title: 'memory limit', default: 1_000_000, min: 0, max: 1e15 },
     title: 'Limit memory',
   },
-  isolate: { target: 'node', lasts: true, closedBy: HEAL, title: 'Isolate' },
-  cut: { target: 'link', lasts: true, closedBy: ['restore', ...HEAL], title: 'Cut' },
+  isolate: { ...NODE_FAULT, title: 'Isolate' },
+  cut: { ...LINK_FAULT, title: 'Cut' },
   latency: {
-    target: 'link',
-    lasts: true,
-    closedBy: ['restore', ...HEAL],
+    ...LINK_FAULT,
     arg: { unit: 'duration', title: 'added delay', default: 200_000, min: 0, max: HOUR_US },
     title: 'Add delay',
   },
-  loss: {
-    target: 'link',
-    lasts: true,
-    closedBy: ['restore', ...HEAL],
-    arg: { unit: 'ratio', title: 'lost', default: 0.2 },
-    title: 'Lose messages',
-  },
+  loss: { ...LINK_FAULT, arg: { unit: 'ratio', title: 'lost', default: 0.2 }, title: 'Lose messages' },
   duplicate: {
-    target: 'link',
-    lasts: true,
-    closedBy: ['restore', ...HEAL],
+    ...LINK_FAULT,
     arg: { unit: 'ratio', title: 'duplicated', default: 0.2 },
     title: 'Duplicate messages',
   },
   reorder: {
-    target: 'link',
-    lasts: true,
-    closedBy: ['restore', ...HEAL],
+    ...LINK_FAULT,
     arg: { unit: 'ratio', title: 'reordered', default: 0.3 },
     title: 'Reorder messages',
   },
@@ -132,22 +114,36 @@ export const ACTIONS = {
 } as const satisfies Record<string, ActionSpec>;
 
 export type ActionName = keyof typeof ACTIONS;
+type ActionWith<Spec> = { [A in ActionName]: (typeof ACTIONS)[A] extends Spec ? A : never }[ActionName];
+export type ActionOn<Target extends ActionSpec['target']> = ActionWith<{ target: Target }>;
+export type LastingAction = ActionWith<{ lasts: true }>;
+export type FaultName = Exclude<LastingAction, 'set'>;
+export type LinkFault = FaultName & ActionOn<'link'>;
 
-/** The spec of an action, or undefined. */
-export function actionSpec(name: string): ActionSpec | undefined {
-  return Object.hasOwn(ACTIONS, name) ? ACTIONS[name as ActionName] : undefined;
+export const isActionName = (name: string): name is ActionName => Object.hasOwn(ACTIONS, name);
+export const ACTION_NAMES: readonly ActionName[] = Object.keys(ACTIONS).filter(isActionName);
+export const actionSpec = (action: ActionName): ActionSpec => ACTIONS[action];
+export const isLasting = (action: ActionName): action is LastingAction => ACTIONS[action].lasts;
+export const isFaultName = (action: ActionName): action is FaultName => isLasting(action) && action !== 'set';
+
+export function isLinkFault(action: ActionName): action is LinkFault {
+  return isLasting(action) && ACTIONS[action].target === 'link';
 }
 
+const HEALING = new Set(ACTION_NAMES.flatMap((action) => actionSpec(action).closedBy ?? []));
+/** Tells whether the purpose of an action is to end faults. */
+export const isHealing = (action: ActionName): boolean => HEALING.has(action);
+
 /** Tells whether an action takes a node down: a crash of its machine, or a kill of its process. */
-export function takesDown(action: string): boolean {
+export function takesDown(action: ActionName): action is 'crash' | 'kill' {
   return action === 'crash' || action === 'kill';
 }
 
 const UNIT_LABELS = { factor: 'a factor', duration: 'a duration', ratio: 'a ratio', bytes: 'bytes' } as const;
 
 /** The problem with the argument of an action, in a sentence, or null. Values of knobs are checked by their specs. */
-export function argProblem(action: string, args: readonly ParamValue[]): string | null {
-  const arg = actionSpec(action)?.arg;
+export function argProblem(action: ActionName, args: readonly ParamValue[]): string | null {
+  const { arg } = actionSpec(action);
   if (!arg || arg.unit === 'value' || arg.unit === 'word') return null;
   const { unit, min = 0, max = 1 } = arg;
   const [value] = args;
@@ -183,7 +179,7 @@ export function parseSides(target: string): [string[], string[]] | null {
 }
 
 /** Tells whether a network fault applies to the link from one node to another. */
-export function touchesLink(action: string, target: string, from: string, to: string): boolean {
+export function touchesLink(action: ActionName, target: string, from: string, to: string): boolean {
   if (action === 'isolate') return target === from || target === to;
   if (action === 'partition') {
     const sides = parseSides(target);

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import type { Context } from '../contract';
-import type { Input } from '../shared/input';
+import { isLasting, type Input } from '../shared/input';
 import { defineRawInvariant } from '../invariant';
 import { isGood, type Message } from '../message';
 import type { ParamSpecs } from '../shared/params';
@@ -174,11 +174,9 @@ export const chatterInputs: fc.Arbitrary<Input[]> = fc
   )
   .map((list) =>
     list
-      .map(([[fromMs, lasts], [word, ...args], target], index) => {
-        const action = word as string;
-        const instant = ['restart', 'resume', 'restore', 'join', 'leave', 'heal'].includes(action);
+      .map(([[fromMs, lasts], [action, ...args], target], index) => {
         const input =
-          lasts === null || instant
+          lasts === null || !isLasting(action)
             ? at(fromMs, action, target, ...args)
             : during(fromMs, fromMs + lasts, action, target, ...args);
         return { ...input, id: `i${index}` };

@@ -1,6 +1,6 @@
 /** Small models for kernel tests: nodes that follow a plan, and links without delay unless the test sets one. */
 import type { AnyNodeKind, Context, NodeKind } from '../contract';
-import type { Input } from '../shared/input';
+import type { ActionName, Input } from '../shared/input';
 import type { AnyInvariant } from '../invariant';
 import { createModel, type Model, type ModelLink, type ModelNode } from '../model';
 import { defaultParams, type ParamSpecs, type ParamValue } from '../shared/params';
@@ -120,7 +120,7 @@ export function tinyRun(parts: TinyParts, inputs: readonly Input[] = [], untilMs
 }
 
 /** An input without an end. Its id consists of its action, target and time. */
-export function at(ms: number, action: string, target = '', ...args: ParamValue[]): Input {
+export function at(ms: number, action: ActionName, target = '', ...args: ParamValue[]): Input {
   const id = `${action} ${target} ${ms}`;
   return { id, atUs: ms * MS, untilUs: null, action, target, args, muted: false };
 }
@@ -129,7 +129,7 @@ export function at(ms: number, action: string, target = '', ...args: ParamValue[
 export function during(
   fromMs: number,
   toMs: number,
-  action: string,
+  action: ActionName,
   target = '',
   ...args: ParamValue[]
 ): Input {

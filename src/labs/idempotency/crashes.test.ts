@@ -3,7 +3,7 @@
  * place in which the keys can be kept.
  */
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../kernel/shared/input';
+import type { ActionName, Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
@@ -41,7 +41,7 @@ const MODES = {
 } as const satisfies Record<string, KnobValues>;
 type Mode = keyof typeof MODES;
 
-function input(action: string, target: string, atUs: number, untilUs: number | null = null): Input {
+function input(action: ActionName, target: string, atUs: number, untilUs: number | null = null): Input {
   return { id: `${action} ${target}`, atUs, untilUs, action, target, args: [], muted: false };
 }
 

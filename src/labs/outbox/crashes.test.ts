@@ -1,6 +1,6 @@
 /** One order, with a crash of each node before and after each of its steps. The test checks the result. */
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../kernel/shared/input';
+import type { ActionName, Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
@@ -47,7 +47,7 @@ function modelOf(mode: Mode): Model {
   return model;
 }
 
-function input(action: string, target: string, atUs: number, untilUs: number): Input {
+function input(action: ActionName, target: string, atUs: number, untilUs: number): Input {
   return { id: `${action} ${target}`, atUs, untilUs, action, target, args: [], muted: false };
 }
 

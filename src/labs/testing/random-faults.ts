@@ -34,7 +34,7 @@ function badLinks({ nodes }: Model, seed: number, untilMs: number) {
   const ids = nodes.filter(({ present, kind }) => present && !kind.isSource).map(({ id }) => id);
   const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => `${a}<->${b}`));
   return links.map((link, i) =>
-    during(0, untilMs, ['loss', 'duplicate', 'reorder'][(seed + i) % 3], link, 0.25),
+    during(0, untilMs, (['loss', 'duplicate', 'reorder'] as const)[(seed + i) % 3], link, 0.25),
   );
 }
 

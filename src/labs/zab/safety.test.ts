@@ -1,5 +1,6 @@
 /** Random schedules with real servers: no invariant breaks, and after the faults the cluster works again. */
 import { describe, expect, it } from 'vitest';
+import type { ActionName } from '../../kernel/shared/input';
 import { invariantStatuses } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';
 import { Simulation } from '../../kernel/simulation';
@@ -20,7 +21,7 @@ const GOAL_BY_MS = FAULTS_END_MS + 2000;
  * Loss, duplication, reordering, cuts, pauses and crashes as for Raft. Short crashes come on top, since most can go
  * wrong while a new leader synchronises.
  */
-function simulationOf(seed: number, broken: KnobValues, fault = 'crash'): Simulation {
+function simulationOf(seed: number, broken: KnobValues, fault: ActionName = 'crash'): Simulation {
   const { parts, inputs } = scheduleOf(seed, FAULTS_END_MS);
   const { servers = 3 } = parts;
   const random = randomOf(~seed);
@@ -55,7 +56,7 @@ function simulationOf(seed: number, broken: KnobValues, fault = 'crash'): Simula
 }
 
 /** The problem of a run, in words; empty when there is none. */
-function trouble(seed: number, broken: KnobValues = {}, fault?: string): string {
+function trouble(seed: number, broken: KnobValues = {}, fault?: ActionName): string {
   const sim = simulationOf(seed, broken, fault);
   const servers = () => sim.world.nodes.flatMap((node) => stateOf(node, ZAB_SERVER) ?? []);
   sim.advance(FAULTS_END_MS * MS);

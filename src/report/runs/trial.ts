@@ -1,6 +1,6 @@
 /** Runs one trial: a simulation with one fault or load change, and the measurement of its impact. */
 import { sampleGauges } from '../../kernel/gauges';
-import type { Input } from '../../kernel/shared/input';
+import { takesDown, type Input } from '../../kernel/shared/input';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { SimNode } from '../../kernel/world';
@@ -40,14 +40,15 @@ export function* runTrial(factory: SimulationFactory, trial: Trial): Sliced<Tria
   const targets = isReducedLoad ? [] : targetsOf(factory, sim, trial);
   const hitLeader = targets.length === 1 && isLeader(sim, targets[0]);
   const args = fault && 'factor' in fault ? [fault.factor] : [];
-  const action = fault?.action ?? '';
+  const action = fault?.action;
   const canLoseWrites =
-    ['crash', 'kill'].includes(action) &&
+    action !== undefined &&
+    takesDown(action) &&
     targets.some((node) => holdsOnlyCopy(sim, node, isLeader(sim, node)));
   const inputs = warmUpInputs.concat(
-    targets.map(({ id: target }, i): Input => {
-      return { id: `i${i + 1}`, atUs: fromUs, untilUs: null, action, target, args, muted: false };
-    }),
+    targets.flatMap(({ id: target }, i) =>
+      action ? { id: `i${i + 1}`, atUs: fromUs, untilUs: null, action, target, args, muted: false } : [],
+    ),
   );
   sim.setInputs(inputs);
   const monitor = fault && 'part' in fault ? null : new LoadMonitor(sim);

@@ -1,5 +1,5 @@
 /** Turns a user action into an input, and adds it to the input log. */
-import type { Input } from '../../kernel/shared/input';
+import { isActionName, type ActionName, type Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import type { ParamValue } from '../../kernel/shared/params';
 import { onNodes } from '../../scenario/model/targets';
@@ -7,7 +7,7 @@ import { addInput, freshInputId, type InputLog } from '../shared/log';
 
 /** A user action, such as crashing a node. It becomes an input once it has a time and an id. */
 export interface ActionRequest {
-  action: string;
+  action: ActionName;
   target: string;
   args: readonly ParamValue[];
   lastsUs?: number;
@@ -20,6 +20,7 @@ export function logWithAction(
   { model, log, playheadUs }: { model: Model; log: InputLog; playheadUs: number },
   { action, target, args, lastsUs, label }: ActionRequest,
 ): { input: Input; log: InputLog; forked: boolean } {
+  if (!isActionName(action)) throw new Error(`There is no action called ${String(action)}.`);
   const atUs = playheadUs + 1;
   const untilUs = lastsUs === undefined ? null : atUs + lastsUs;
   const input: Input = { id: freshInputId(log), atUs, untilUs, action, target, args, muted: false };

@@ -1,5 +1,5 @@
 /** Collects the data for the row of charts: the standard signals, the lesson chart, and the lab's own charts. */
-import { actionSpec } from '../../kernel/shared/input';
+import { isFaultName } from '../../kernel/shared/input';
 import { isSentRequest } from '../../kernel/shared/sent-request';
 import { US_PER_S } from '../../kernel/shared/time';
 import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums';
@@ -132,8 +132,7 @@ function scrolledOutSignals(
     ({ atUs, ends, input }) => !ends && !isSentRequest(input) && input.action !== 'traffic' && atUs < endUs,
   );
   // Some labs inject their fault with a setting or a node's action.
-  const fault =
-    begun.findLast(({ input: { action } }) => action !== 'set' && actionSpec(action)?.lasts) ?? begun.at(0);
+  const fault = begun.findLast(({ input: { action } }) => isFaultName(action)) ?? begun.at(0);
   if (!fault || fault.atUs >= toUs) return undefined;
   return signalsIn(run, scope, [{ fromUs: fault.atUs - (fault.atUs % US_PER_S), toUs }])[0];
 }

@@ -1,17 +1,19 @@
 /** Describes the user's actions, such as injecting or healing a fault, for the narration. */
 import {
   actionSpec,
+  isFaultName,
+  isLinkFault,
   parseLinkTarget,
   parseMessageTarget,
   parseParamTarget,
   type Input,
 } from '../../kernel/shared/input';
-import { formatDuration } from '../../kernel/shared/time';
 import type { Model } from '../../kernel/model';
-import { capitalize, ratioText } from '../../scenario/text/wording';
+import { ratioText } from '../../scenario/text/wording';
 import type { AnyNodeKind } from '../../kernel/contract';
 import type { RejectedAction, UserAction } from './user-action';
 import { fillTemplate, node, say } from '../shared/narration-parts';
+import { SENTENCES, templateText, type Template } from './action-sentences';
 import { numberWord } from './quantities';
 import type { NarrationPart } from './narration';
 
@@ -26,99 +28,27 @@ export function describeLatestAction(
 
 /** Describes the action itself, even if it has been healed since. */
 export function describeInput(model: Model, input: Input): NarrationPart[] {
-  const { action, target, args } = input;
-  const value = Number(args[0]);
-  switch (action) {
-    case 'crash':
-      return say`${node(target)} crashed`;
-    case 'kill':
-      return say`${node(target)} was killed`;
-    case 'pause':
-      return say`${node(target)} paused`;
-    case 'slow':
-      return say`${node(target)} became ${value < 1 ? 'faster' : `${numberWord(value)} times slower`}`;
-    case 'skew':
-      return say`The clock of ${node(target)} is ${formatDuration(Math.abs(value))} ${value < 0 ? 'behind' : 'ahead'}`;
-    case 'drift':
-      return say`The clock of ${node(target)} runs at ${value} times its speed`;
-    case 'memory':
-      return say`The memory of ${node(target)} was limited`;
-    case 'isolate':
-      return say`${node(target)} was isolated`;
-    case 'partition':
-      return say`The network was partitioned`;
-    case 'spike':
-      if (value === 0) return say`${node(target)}: no more requests`;
-      return say`${value < 1 ? 'Less' : `${capitalize(numberWord(value))} times the`} traffic from ${node(target)}`;
-    case 'traffic':
-      return say`Traffic was turned ${target}`;
-    case 'set':
-      return describeSetting(model, input);
-    case 'do':
-      return describeCustomAction(model, input);
-    case 'join':
-      return say`${node(target)} joined`;
-    case 'add':
-      return say`${node(target)} was added`;
-    case 'remove':
-      return say`${node(target)} was marked for removal`;
-    case 'leave':
-      return say`${node(target)} left`;
-    default:
-      return actionSpec(action)?.target === 'message'
-        ? describeMessageFault(input)
-        : describeLinkFault(input);
-  }
+  if (input.action === 'set') return describeSetting(model, input);
+  if (input.action === 'do') return describeCustomAction(model, input);
+  return fill(SENTENCES[input.action].began, input);
+}
+
+function fill(template: Template, input: Input): NarrationPart[] {
+  const texts = templateText(template, input).split('@');
+  return say(texts, ...texts.slice(1).map(() => describeTarget(input)));
+}
+
+function describeTarget({ action, target }: Input): NarrationPart[] {
+  const message = parseMessageTarget(target);
+  if (message) return say`A message from ${node(message.from)} to ${node(message.to)}`;
+  const link = parseLinkTarget(target);
+  return link ? describeDirection(link) : say`${action === 'traffic' ? target : node(target)}`;
 }
 
 /** The noun for the action, as in "this fault". */
-export function actionNoun({ input }: UserAction): string {
-  return (
-    ({ set: 'setting', traffic: 'setting', do: 'action' } as Record<string, string | undefined>)[
-      input.action
-    ] ?? 'fault'
-  );
-}
-
-function describeLinkFault({ action, target, args }: Input): NarrationPart[] {
-  const ends = parseLinkTarget(target);
-  if (!ends) return say`The link ${target} was changed`;
-  const way = describeDirection(ends);
-  const value = Number(args[0]);
-  switch (action) {
-    case 'cut':
-      return say`The link ${way} was cut`;
-    case 'latency':
-      return say`Messages ${way} take ${formatDuration(value)} longer`;
-    case 'loss':
-      return value >= 1
-        ? say`All messages ${way} are lost`
-        : say`The link ${way} loses ${formatMessageShare(value)}`;
-    case 'duplicate':
-      return say`The link ${way} duplicates ${formatMessageShare(value)}`;
-    default:
-      return say`The link ${way} reorders ${formatMessageShare(value)}`;
-  }
-}
-
-function formatMessageShare(share: number): string {
-  if (share >= 1) return 'all messages';
-  return Number.isInteger(1 / share)
-    ? `one in ${numberWord(1 / share)} messages`
-    : `${Number((100 * share).toPrecision(4))} % of its messages`;
-}
-
-const MESSAGE_WORDS: Readonly<Record<string, string>> = {
-  drop: 'was dropped',
-  delay: 'was delayed',
-  deliver: 'was delivered at once',
-  copy: 'was duplicated',
-};
-
-function describeMessageFault({ action, target }: Input): NarrationPart[] {
-  const message = parseMessageTarget(target);
-  if (!message) return say`A message ${MESSAGE_WORDS[action]}`;
-  return say`A message from ${node(message.from)} to ${node(message.to)} ${MESSAGE_WORDS[action]}`;
+export function actionNoun({ input: { action } }: UserAction): string {
+  if (action === 'set' || action === 'traffic') return 'setting';
+  return action === 'do' ? 'action' : 'fault';
 }
 
 /** The title of a knob and its value, as its control shows them. */
@@ -158,10 +88,7 @@ export function nameAction(model: Model, input: Input): NarrationPart[] {
   const custom = customActionOf(model, input);
   const arg = String(args[1] ?? '');
   const title =
-    (arg === '' ? undefined : custom?.titleFor?.(arg)) ??
-    custom?.title ??
-    actionSpec(action)?.title ??
-    action;
+    (arg === '' ? undefined : custom?.titleFor?.(arg)) ?? custom?.title ?? actionSpec(action).title;
   return say`“${title}”${kindOf(model, input) ? say` on ${node(target)}` : ''}`;
 }
 
@@ -211,62 +138,15 @@ function describeDirection({ from, to, both }: { from: string; to: string; both:
   return both ? say`between ${node(from)} and ${node(to)}` : say`from ${node(from)} to ${node(to)}`;
 }
 
-const OPEN_LINK_WORDS: Readonly<Record<string, string>> = {
-  cut: 'is still cut',
-  latency: 'still has extra latency',
-  loss: 'still loses messages',
-  duplicate: 'still duplicates messages',
-  reorder: 'still reorders messages',
-};
-
-function describeOpenFault({ action, target, args }: Input): NarrationPart[] {
-  const ends = parseLinkTarget(target);
-  if (ends) return say`the link ${describeDirection(ends)} ${OPEN_LINK_WORDS[action]}`;
-  switch (action) {
-    case 'pause':
-      return say`${node(target)} is still paused`;
-    case 'crash':
-    case 'kill':
-      return say`${node(target)} is still down`;
-    case 'slow':
-      return say`${node(target)} is still slow`;
-    case 'isolate':
-      return say`${node(target)} is still isolated`;
-    case 'partition':
-      return say`the network is still partitioned`;
-    case 'spike':
-      return say`the ${Number(args[0]) > 1 ? 'spike' : 'drop'} in traffic from ${node(target)} goes on`;
-    default:
-      return say`${node(target)} still has a fault`;
-  }
+function describeOpenFault(input: Input): NarrationPart[] {
+  return isFaultName(input.action) ? fill(SENTENCES[input.action].active, input) : [];
 }
 
 export function describeHealing(input: Input): NarrationPart[] {
   const { action, target } = input;
-  switch (action) {
-    case 'crash':
-    case 'kill':
-      return say`${node(target)} restarted`;
-    case 'pause':
-      return say`${node(target)} resumed`;
-    case 'slow':
-      return say`${node(target)} is back to normal speed`;
-    case 'skew':
-    case 'drift':
-      return say`The clock of ${node(target)} is right again`;
-    case 'memory':
-      return say`${node(target)} got its memory back`;
-    case 'isolate':
-      return say`${node(target)} is reachable again`;
-    case 'partition':
-      return say`The partition healed`;
-    case 'spike':
-      return say`The ${Number(input.args[0]) > 1 ? 'spike' : 'drop'} in traffic from ${node(target)} has ended`;
-    case 'set':
-      return say`The temporary change to ${parseParamTarget(target)?.node ?? target} has ended`;
-    default: {
-      const ends = parseLinkTarget(target);
-      return ends ? say`${node(ends.from)} and ${node(ends.to)} reach each other as before` : say`It is over`;
-    }
-  }
+  if (action === 'set')
+    return say`The temporary change to ${parseParamTarget(target)?.node ?? target} has ended`;
+  if (isFaultName(action) && !isLinkFault(action)) return fill(SENTENCES[action].ended, input);
+  const ends = parseLinkTarget(target);
+  return ends ? say`${node(ends.from)} and ${node(ends.to)} reach each other as before` : say`It is over`;
 }

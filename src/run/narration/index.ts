@@ -3,7 +3,7 @@
  * permanent loss, the system's reaction, and the signals. It is a function of the session at its playhead, so it is the
  * same however the run got there.
  */
-import { actionSpec, takesDown, type Input } from '../../kernel/shared/input';
+import { isFaultName, takesDown, type ActionName, type Input } from '../../kernel/shared/input';
 import { ALL_CLIENTS, type ChartContext } from '../../scenario/lab/signals';
 import type { Session } from '../session';
 import { describeInput, describeLatestAction, describeOpenFaults, describeRejection } from './action-words';
@@ -34,7 +34,7 @@ const TONES_WORST_FIRST = ['bad', 'warn', 'good', 'calm'] as const;
 /** The rules that the page acts on. If any statement has one, the narration has it, whatever comes first. */
 const LEADING_RULES: readonly Narration['rule'][] = ['invariant', 'outage', 'errors', 'notRecovered'];
 /** The inputs that ask the system to do something, as opposed to faults and settings. */
-const OPERATIONS: readonly string[] = ['do', 'add', 'remove', 'join', 'leave'];
+const OPERATIONS: readonly ActionName[] = ['do', 'add', 'remove', 'join', 'leave'];
 /** About as many characters as fit into three lines. */
 const MAX_LENGTH = 205;
 
@@ -150,7 +150,7 @@ function describeAction(context: NarrationContext): Opening {
 
 /** The active faults that the first sentence does not tell. */
 function otherOpenFaults({ input, healedUs, alsoOpen }: UserAction, isRejection: boolean): readonly Input[] {
-  const isOpen = healedUs === null && input.action !== 'set' && actionSpec(input.action)?.lasts === true;
+  const isOpen = healedUs === null && isFaultName(input.action);
   if (!isOpen) return alsoOpen;
   // That a node is slow or paused means nothing once it is down.
   const others = alsoOpen.filter(

@@ -1,5 +1,5 @@
 /** Finds the user's newest action, which is the subject of the narration. */
-import type { Input } from '../../kernel/shared/input';
+import { isFaultName, isHealing, type Input } from '../../kernel/shared/input';
 import { isSentRequest } from '../../kernel/shared/sent-request';
 import { US_PER_S } from '../../kernel/shared/time';
 import { clipsOf, type Clip } from '../shared/log';
@@ -25,9 +25,6 @@ export interface RejectedAction {
   reason: string;
 }
 
-/** Actions whose purpose is to end other faults. */
-const HEALING_ACTIONS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
-
 /** A fault within this time of the end of another counts as overlapping, since the system has not settled yet. */
 const SETTLES_US = 2 * US_PER_S;
 
@@ -42,7 +39,7 @@ export function newestActions(
   const isPast = ({ atUs }: { atUs: number }): boolean => atUs <= nowUs;
   const clips = mergeGroupFaults(model, clipsOf(branch.inputs.filter(isPast), marks.filter(isPast)));
   const isRejected = ({ input }: Clip): boolean => inputsIn(input).every(({ id }) => refusals.reasonFor(id));
-  const accepted = clips.filter((clip) => !isRejected(clip) && !HEALING_ACTIONS.includes(clip.input.action));
+  const accepted = clips.filter((clip) => !isRejected(clip) && !isHealing(clip.input.action));
   const onScreen = accepted.filter(
     ({ input }) => !isSentRequest(input) && (affectedNodes(input).length === 0 || visibility.concerns(input)),
   );
@@ -68,7 +65,7 @@ function newestIn(
 ): UserAction | null {
   const hasEnded = ({ lasts, endsAtUs }: Clip): boolean =>
     lasts && endsAtUs !== null && endsAtUs <= playheadUs + 1;
-  const faults = clips.filter(({ lasts, input }) => lasts && input.action !== 'set');
+  const faults = clips.filter(({ input }) => isFaultName(input.action));
   const open = faults
     .filter((clip) => !hasEnded(clip) && visibility.concerns(clip.input))
     .map(({ input }) => input)

@@ -2,6 +2,7 @@
  * Defines the moves of a targeted fault search, and the seeded random generator that builds them. The search's `Aim`
  * lists the nodes and fault actions that it may use.
  */
+import type { ActionName } from '../../kernel/shared/input';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import type { Aim } from '../../scenario/lab/outcome';
 
@@ -41,7 +42,7 @@ export interface Move {
    */
   at: 'any' | 'cued' | 'same';
   order: readonly string[];
-  action: string;
+  action: ActionName;
   /** The input's target, with `$0`, `$1`, … as placeholders for the nodes in that order. */
   target: string;
   args: readonly number[];
@@ -52,7 +53,7 @@ export interface Move {
 /** The duration of a crash that is followed by an almost immediate restart. */
 export const BRIEF_CRASH_MS = 10;
 /** The link faults, each with its possible arguments. */
-export const LINK_FAULT_ARGS: Readonly<Partial<Record<string, readonly number[]>>> = {
+export const LINK_FAULT_ARGS: Readonly<Partial<Record<ActionName, readonly number[]>>> = {
   loss: [0.3, 0.6, 0.9],
   duplicate: [0.5],
   latency: [50_000, 200_000, 1_000_000],
@@ -86,7 +87,7 @@ export class MoveGenerator {
     return list.map(() => rest.splice(this.below(rest.length), 1)[0]);
   }
 
-  move(action: string, target: string, forMs: number, overrides: Partial<Move> = {}): Move {
+  move(action: ActionName, target: string, forMs: number, overrides: Partial<Move> = {}): Move {
     const order = this.shuffled(this.aim.nodes);
     const args = LINK_FAULT_ARGS[action];
     return {

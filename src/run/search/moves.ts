@@ -2,6 +2,7 @@
  * Generates the targeted faults for a seed: picks one of several fault schedules, and draws its moves. The schedules
  * that attack leader election are in `storms.ts`.
  */
+import type { ActionName } from '../../kernel/shared/input';
 import { US_PER_MS } from '../../kernel/shared/time';
 import type { Aim } from '../../scenario/lab/outcome';
 import { lostWrites } from './lost-writes';
@@ -48,7 +49,7 @@ export function drawMoves(aim: Aim, seed: number): Move[] {
 
 /** The applicable schedules for a seed without a storm. One that is listed twice is drawn twice as often. */
 function schedulesOf({ actions, hasStorms, nodes, rushOf, burstsAtUs }: Aim): Schedule[] {
-  const has = (...wanted: string[]): boolean => wanted.some((action) => actions.includes(action));
+  const has = (...wanted: ActionName[]): boolean => wanted.some((action) => actions.includes(action));
   const rows: [boolean, ...Schedule[]][] = [
     [
       actions.some((action) => !CLOCK_FAULTS.includes(action)),
@@ -91,7 +92,7 @@ function keepAllowedMoves({ actions }: Aim, moves: readonly Move[]): Move[] {
 function randomFault(random: MoveGenerator): Move {
   const { store = '$1' } = random;
   const actions = random.aim.actions.filter((action) => !CLOCK_FAULTS.includes(action));
-  const action = random.pick(actions.includes('partition') ? ['partition', ...actions] : actions);
+  const action = random.pick<ActionName>(actions.includes('partition') ? ['partition', ...actions] : actions);
   const target =
     action === 'partition'
       ? random.minorityPartition()
@@ -160,9 +161,8 @@ const CRITICAL_CUES: readonly Cue[] = [
  */
 function faultsAtCriticalMoments(random: MoveGenerator): Move[] {
   const { actions, maxFaults } = random.aim;
-  const possible = ['crash', 'crash', 'crash', 'crash', 'pause', 'partition'].filter((one) =>
-    actions.includes(one),
-  );
+  const weighted: ActionName[] = ['crash', 'crash', 'crash', 'crash', 'pause', 'partition'];
+  const possible = weighted.filter((one) => actions.includes(one));
   return randomRounds(random, Math.min(8, 2 * maxFaults), (restMs) => {
     const [action, when] = [random.pick(possible), { restMs, cue: random.pick(CRITICAL_CUES) }];
     if (action !== 'crash')
@@ -217,7 +217,7 @@ const DRIFTS = [0.5, 0.8, 1.25, 2];
 /** Skews or drifts some clocks, in addition to random faults. */
 function wrongClocks(random: MoveGenerator): Move[] {
   const clocks = random.aim.nodes.slice(random.below(random.aim.nodes.length)).map((_, index) => {
-    const [action, value] =
+    const [action, value]: [ActionName, number] =
       random.below(3) > 0 ? ['skew', random.pick(SKEWS_MS) * US_PER_MS] : ['drift', random.pick(DRIFTS)];
     const when = { at: index === 0 ? 'cued' : 'same', afterMs: random.ms(100, 900), args: [value] } as const;
     return random.move(action, `$${index}`, random.ms(1_000, 6_500), when);

@@ -8,7 +8,7 @@ import { US_PER_MS } from '../../kernel/shared/time';
 
 /** One possible fault. `values` are its possible arguments, from mild to severe; empty when it has none. */
 interface Fault {
-  action: string;
+  action: ActionName;
   target: string;
   values: readonly ParamValue[];
 }
@@ -40,6 +40,7 @@ const FAULT_ARGS: Partial<Record<ActionName, readonly ParamValue[]>> = {
   spike: [2, 5, 10],
 };
 
+// Not derived from `ACTIONS`: a longer list would change the faults that every seed draws.
 const ON_NODES = ['crash', 'pause', 'slow', 'isolate', 'skew', 'drift'] as const;
 const ON_LINKS = ['cut', 'latency', 'loss', 'duplicate', 'reorder'] as const;
 const PARTITION = 'partition';
@@ -87,8 +88,8 @@ function linkTargets({ links, nodes, nodeIndex }: Model): string[] {
 }
 
 /** The possible arguments of an input's action, from mild to severe. */
-export function faultArgsOf(action: string): readonly ParamValue[] {
-  return FAULT_ARGS[action as ActionName] ?? [];
+export function faultArgsOf(action: ActionName): readonly ParamValue[] {
+  return FAULT_ARGS[action] ?? [];
 }
 
 /** Times of a schedule are multiples of this number of microseconds: whole milliseconds, about 200 steps per run. */
@@ -117,7 +118,7 @@ function drawFault(menu: FaultMenu, { untilUs, healed }: ScheduleRules, below: R
   const from = 1 + below(Math.max(1, Math.floor(steps * 0.7)));
   const lastEnd = Math.floor(steps * (healed ? 0.8 : 1));
   const length = 1 + below(Math.max(1, Math.floor(steps * 0.4)));
-  const { lasts } = ACTIONS[fault.action as ActionName];
+  const { lasts } = ACTIONS[fault.action];
   const isPermanent = !healed && below(4) === 0;
   return {
     id: '',
@@ -144,7 +145,7 @@ function drawSides(ids: readonly string[], below: RandomBelow): string {
 export function healedAtUs(inputs: readonly Input[]): number {
   let lastUs = 0;
   for (const { action, atUs, untilUs } of inputs) {
-    const lasts = ACTIONS[action as ActionName].lasts;
+    const lasts = ACTIONS[action].lasts;
     lastUs = Math.max(lastUs, lasts ? (untilUs ?? Infinity) : atUs);
   }
   return lastUs;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Input } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
 import { lab as cachePatterns } from '../../labs/cache-patterns/lab';
 import type { Outcome, OutcomeCondition } from '../../scenario/lab/outcome';
@@ -99,7 +100,7 @@ describe('what was found', () => {
 
 describe('shrinking', () => {
   const searcher = new Searcher(builtIn, plan);
-  const inputs = [
+  const inputs: Input[] = [
     { id: 'a', atUs: 300_000, untilUs: 900_000, action: 'slow', target: 'front', args: [20], muted: false },
     { id: 'b', atUs: 1_400_000, untilUs: null, action: 'crash', target: 'back', args: [], muted: false },
     {
@@ -151,12 +152,15 @@ describe('shrinking', () => {
     ['latency', 'clients<->front', [1_000_000], 4, '500ms..525ms latency front->clients +200ms'],
     ['loss', 'clients<->front', [0.6], 8, '825ms..975ms loss clients<->front 0.6'],
     ['partition', 'clients | front,back', [], 8, '500ms..800ms cut clients<->front'],
-  ])('leaves of %s %s no more than is needed for the outcome', (action, target, args, above, left) => {
-    const timedOut = outcome({ metric: 'requests.timedOut', above });
-    const knobs = { 'clients.ratePerSec': 20, 'clients.timeoutMs': 150 };
-    const late = new Searcher(builtIn, { ...plan, knobs, outcome: timedOut });
-    const wild = [{ id: 'a', atUs: 500_000, untilUs: null, action, target, args, muted: false }];
-    const small = shrinkFully(late, { seed: 2, atUs: late.firstUs(2, wild), inputs: wild });
-    expect(small.inputs.map(formatInput)).toEqual([left]);
-  });
+  ] as const)(
+    'leaves of %s %s no more than is needed for the outcome',
+    (action, target, args, above, left) => {
+      const timedOut = outcome({ metric: 'requests.timedOut', above });
+      const knobs = { 'clients.ratePerSec': 20, 'clients.timeoutMs': 150 };
+      const late = new Searcher(builtIn, { ...plan, knobs, outcome: timedOut });
+      const wild = [{ id: 'a', atUs: 500_000, untilUs: null, action, target, args, muted: false }];
+      const small = shrinkFully(late, { seed: 2, atUs: late.firstUs(2, wild), inputs: wild });
+      expect(small.inputs.map(formatInput)).toEqual([left]);
+    },
+  );
 });

@@ -3,7 +3,7 @@
  * *Simplifying and Isolating Failure-Inducing Input*, 2002). The seed stays the same, and the outcome still occurs
  * after every accepted simplification.
  */
-import { ACTIONS, parseSides, type ActionName, type Input } from '../../kernel/shared/input';
+import { isLasting, parseSides, type Input } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
 import { gridUs, faultArgsOf } from './schedule';
 import type { SearchHit, Searcher } from './search';
@@ -92,7 +92,7 @@ function withInput(inputs: readonly Input[], index: number, change: Partial<Inpu
 /** Candidates with one shorter fault: cut off at the hit, or reduced to its first or last half or three quarters. */
 function* shortenFault({ inputs, atUs: hitUs }: SearchHit, gridStepUs: number): Generator<readonly Input[]> {
   for (const [index, { action, atUs, untilUs }] of inputs.entries()) {
-    if (!ACTIONS[action as ActionName].lasts) continue;
+    if (!isLasting(action)) continue;
     const hitEndUs = (Math.floor(hitUs / gridStepUs) + 1) * gridStepUs;
     if (untilUs === null || untilUs > hitEndUs) {
       if (hitEndUs > atUs) yield withInput(inputs, index, { untilUs: hitEndUs });

@@ -2,6 +2,7 @@
  * Fault schedules that attack a cluster with leader election. A storm repeats one pattern of faults for many rounds. In
  * targets, `$0` is the node that triggered the move's cue, or else the leader (see `Move`).
  */
+import type { ActionName } from '../../kernel/shared/input';
 import { US_PER_MS } from '../../kernel/shared/time';
 import {
   duplicateOnAllLinks,
@@ -194,7 +195,7 @@ export function missedElection(random: MoveGenerator): Move[] {
   const [last, voters] = [slots[slots.length - 1], slots.slice(2, -1).join()];
   return repeatRounds(() => {
     const [awayMs, helpsMs, meetsMs] = [random.ms(650, 800), random.ms(350, 550), random.ms(150, 250)];
-    const sameNodes = (action: string, target: string, forMs: number, afterMs = 0): Move =>
+    const sameNodes = (action: ActionName, target: string, forMs: number, afterMs = 0): Move =>
       random.move(action, target, forMs, { at: 'same', afterMs });
     return [
       random.move('partition', random.partitionTarget(1), awayMs + helpsMs + BRIEF_CRASH_MS, {
@@ -211,7 +212,7 @@ export function missedElection(random: MoveGenerator): Move[] {
 /** The first leader fails for seven seconds. */
 export function lostLeader(random: MoveGenerator): Move[] {
   const action = random.pick(
-    ['crash', 'pause', 'partition'].filter((one) => random.aim.actions.includes(one)),
+    (['crash', 'pause', 'partition'] as const).filter((one) => random.aim.actions.includes(one)),
   );
   const target = action === 'partition' ? random.partitionTarget(1) : '$0';
   return [random.move(action, target, 7_000, { cue: 'leader', afterMs: random.ms(200, 1_500) })];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { actionSpec, type Input } from '../../kernel/shared/input';
+import { isLasting, type Input } from '../../kernel/shared/input';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
@@ -72,8 +72,7 @@ describe('the log', () => {
 
 describe('clips', () => {
   /** Leaves out the instants. */
-  const lasting = (clips: readonly Clip[]): Clip[] =>
-    clips.filter(({ input }) => actionSpec(input.action)?.lasts === true);
+  const lasting = (clips: readonly Clip[]): Clip[] => clips.filter(({ input }) => isLasting(input.action));
 
   const shown = (...texts: string[]): string[] =>
     lasting(clipsOf(inputs(...texts))).map(({ input, endsAtUs, closedEarly }) => {

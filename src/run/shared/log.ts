@@ -3,7 +3,14 @@
  * including those that it shares with its parent up to the fork. This file also derives clips, the bars that represent
  * inputs on the timeline. It does not depend on the simulation.
  */
-import { actionSpec, type Input } from '../../kernel/shared/input';
+import {
+  ACTION_NAMES,
+  actionSpec,
+  isLasting,
+  takesDown,
+  type ActionName,
+  type Input,
+} from '../../kernel/shared/input';
 import { inputLabel } from '../../scenario/text/input-label';
 import type { LifecycleEffect, Mark } from '../history/marks';
 
@@ -175,8 +182,8 @@ export function clipsOf(inputs: readonly Input[], marks: readonly Mark[] = []): 
   return clips;
 }
 
-const ENDED_BY: Readonly<Partial<Record<LifecycleEffect, readonly string[]>>> = {
-  begins: ['crash', 'kill'],
+const ENDED_BY: Readonly<Partial<Record<LifecycleEffect, readonly ActionName[]>>> = {
+  begins: ACTION_NAMES.filter(takesDown),
   resumes: ['pause'],
 };
 
@@ -198,7 +205,7 @@ export function mutedClipsOf(inputs: readonly Input[]): Clip[] {
 }
 
 function clipOf(input: Input): Clip {
-  const lasts = actionSpec(input.action)?.lasts === true;
+  const lasts = isLasting(input.action);
   const endsAtUs = lasts ? input.untilUs : input.atUs;
   return { input, words: inputLabel(input), lasts, endsAtUs, closedEarly: false };
 }
@@ -207,7 +214,7 @@ function clipOf(input: Input): Clip {
 function closes(closer: Input, clip: Input): boolean {
   if (closer.action === 'set')
     return clip.action === 'set' && closer.untilUs === null && closer.target === clip.target;
-  const closedBy = actionSpec(clip.action)?.closedBy ?? [];
+  const closedBy = actionSpec(clip.action).closedBy ?? [];
   if (!closedBy.includes(closer.action)) return false;
   if (closer.action === 'heal')
     return closer.target === '' || closer.target === '*' || closer.target === clip.target;

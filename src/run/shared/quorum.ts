@@ -1,5 +1,5 @@
 /** Tells when a server can reach a quorum. A leader that cannot commits nothing, so it does not count as one. */
-import { touchesLink } from '../../kernel/shared/input';
+import { touchesLink, type ActionName } from '../../kernel/shared/input';
 import type { QuorumChange } from '../../nodes/serving/quorums';
 import type { Clip } from './log';
 import type { Mark } from '../history/marks';
@@ -12,7 +12,7 @@ export interface ClusterHistory {
 
 export type QuorumLoss = 'isolated' | 'no quorum';
 
-const CUTS: readonly string[] = ['cut', 'partition', 'isolate'];
+const CUTS: readonly ActionName[] = ['cut', 'partition', 'isolate'];
 
 function isRunningAt(marks: readonly Mark[], id: string, us: number): boolean {
   const lives = marks.filter(({ life, node, atUs }) => life && node === id && atUs <= us);

@@ -3,7 +3,7 @@
  * renaming and deleting branches, and bookmarking moments. Each edit returns a new log and leaves the old one
  * unchanged.
  */
-import { actionSpec, type Input } from '../../kernel/shared/input';
+import { actionSpec, isLasting, type Input } from '../../kernel/shared/input';
 import { firstDifferenceUs } from '../history/difference';
 import {
   changeBranch,
@@ -98,10 +98,8 @@ function changeInputs(
 function withTimes(input: Input, { atUs, untilUs }: { atUs: number; untilUs: number | null }): Input {
   const from = validTimeUs(atUs);
   if (untilUs === null) return { ...input, atUs: from, untilUs: null };
-  if (actionSpec(input.action)?.lasts !== true) {
-    throw new EditProblem(
-      `${actionSpec(input.action)?.title ?? input.action} is over at once and has no end.`,
-    );
+  if (!isLasting(input.action)) {
+    throw new EditProblem(`${actionSpec(input.action).title} is over at once and has no end.`);
   }
   const until = validTimeUs(untilUs);
   if (until <= from) throw new EditProblem('A fault or change must end after it begins.');

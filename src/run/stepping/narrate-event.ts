@@ -2,6 +2,7 @@
  * Narrates a single event. It uses the protocol steps that the node reported, or else generic sentences. Node ids are
  * in braces, and later become links.
  */
+import type { ActionName, FaultName } from '../../kernel/shared/input';
 import { reportsFindings } from '../../kernel/invariant';
 import type { StateChange } from '../../kernel/contract';
 import type { CallTimer, NextEvent } from '../../kernel/events';
@@ -60,7 +61,11 @@ export function narrateEvent(model: Model, observed: ObservedEvent): string[] {
 }
 
 /** The fault that each healing action ends. */
-const FAULT_ENDED_BY: Partial<Record<string, string>> = { restart: 'crash', resume: 'pause', restore: 'cut' };
+const FAULT_ENDED_BY: Partial<Record<ActionName, FaultName>> = {
+  restart: 'crash',
+  resume: 'pause',
+  restore: 'cut',
+};
 
 function describeAction(model: Model, { input, ends }: Pick<InputEdge, 'input' | 'ends'>): string {
   if (input.action === 'heal') return 'all faults are healed';

@@ -1,7 +1,7 @@
 /** Sessions for tests: small scenarios, random actions, and a clock that causes frequent checkpoints. */
 import fc from 'fast-check';
 import { lab } from '../../labs/load-balancing/lab';
-import type { Input } from '../../kernel/shared/input';
+import { isLasting, type ActionName, type Input } from '../../kernel/shared/input';
 import { canonicalWorld } from '../../kernel/testing/canonical';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
@@ -91,7 +91,7 @@ export function momentOf(session: Session): unknown {
 /** Generates random user actions for the `chain` scenario. */
 export const chainActs: fc.Arbitrary<ActionRequest> = fc
   .tuple(
-    fc.constantFrom<[string, string, (number | string)[]]>(
+    fc.constantFrom<[ActionName, string, (number | string)[]]>(
       ['crash', 'back', []],
       ['pause', 'back', []],
       ['pause', 'front', []],
@@ -111,6 +111,5 @@ export const chainActs: fc.Arbitrary<ActionRequest> = fc
     fc.option(fc.integer({ min: 1_000, max: 900_000 })),
   )
   .map(([[action, target, args], lastsUs]) => {
-    const instant = ['resume', 'restart', 'restore', 'do', 'heal'].includes(action);
-    return { action, target, args, ...(lastsUs === null || instant ? {} : { lastsUs }) };
+    return { action, target, args, ...(lastsUs === null || !isLasting(action) ? {} : { lastsUs }) };
   });

@@ -4,7 +4,7 @@
  */
 import type { BlamedEvent } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
-import { takesDown, touchesLink } from '../../kernel/shared/input';
+import { takesDown, touchesLink, type ActionName } from '../../kernel/shared/input';
 import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { TraceEntry } from '../../kernel/trace';
@@ -103,7 +103,7 @@ function faultOnLink(
   past: PastTrace,
   { from, to }: Pick<Message, 'from' | 'to'>,
   atUs: number,
-  actions: readonly string[],
+  actions: readonly ActionName[],
 ): TraceEntry | null {
   const clip = clipsOf(past.traced.branch.inputs, past.traced.marks).findLast(
     ({ input, endsAtUs }) =>

@@ -1,9 +1,11 @@
 /** The user's actions as *Why?* needs them: which of them affect a node or link, and how a caption describes them. */
 import {
+  isHealing,
   parseLinkTarget,
   parseMessageTarget,
   parseParamTarget,
   touchesLink,
+  type ActionName,
   type Input,
 } from '../../kernel/shared/input';
 import { isSentRequest } from '../../kernel/shared/sent-request';
@@ -11,9 +13,7 @@ import type { LostMessage } from '../../kernel/message';
 import type { Model, ModelNode } from '../../kernel/model';
 import { clipsOf, type Clip } from '../shared/log';
 import type { TraceSource } from '../history/past';
-import { numberWord } from '../narration/quantities';
-
-const HEALING_ACTIONS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
+import { SENTENCES, templateText } from '../narration/action-sentences';
 
 /** The user's actions up to a time, each with its duration, except heals and sent requests. The oldest first. */
 export function actionsUntil({ branch, marks }: TraceSource, untilUs: number): Clip[] {
@@ -21,7 +21,7 @@ export function actionsUntil({ branch, marks }: TraceSource, untilUs: number): C
     ({ input }) =>
       input.atUs <= untilUs &&
       input.action !== 'traffic' &&
-      !HEALING_ACTIONS.includes(input.action) &&
+      !isHealing(input.action) &&
       !isSentRequest(input),
   );
 }
@@ -38,7 +38,7 @@ export function targetsNode(model: Model, { action, target }: Input, id: string)
 }
 
 /** For each reason why a message can be lost, the actions that cause it. */
-const ACTIONS_BY_LOSS_REASON = {
+const ACTIONS_BY_LOSS_REASON: Record<Exclude<LostMessage['why'], 'input'>, readonly ActionName[]> = {
   cut: ['cut', 'isolate', 'partition'],
   loss: ['loss'],
   down: ['crash', 'kill', 'leave', 'remove'],
@@ -59,41 +59,13 @@ export function actionBehindLoss(
   });
 }
 
-const VERBS: Readonly<Partial<Record<string, string>>> = {
-  crash: 'crashed %',
-  kill: 'killed %',
-  pause: 'paused %',
-  skew: 'moved the clock of %',
-  drift: 'changed the clock of %',
-  memory: 'limited the memory of %',
-  isolate: 'isolated %',
-  partition: 'partitioned the network',
-  join: 'added %',
-  leave: 'removed %',
-  add: 'added %',
-  remove: 'removed %',
-  cut: 'cut %',
-  latency: 'slowed %',
-  loss: 'made % lose messages',
-  duplicate: 'made % duplicate messages',
-  reorder: 'made % reorder messages',
-  drop: 'dropped %',
-  delay: 'delayed %',
-  deliver: 'delivered % early',
-  copy: 'duplicated %',
-};
-
 /**
  * What the user did, as a phrase that follows "you": `crashed {s2}`.
  * @param alreadyNamed a node id, or `link`, that the caption has named already, so that the phrase can be shorter
  */
 export function describeAction(model: Model, input: Input, alreadyNamed = ''): string {
   const { action, target, args } = input;
-  const value = Number(args[0]);
   const object = describeTarget(model, target, alreadyNamed);
-  if (action === 'slow') return value < 1 ? `sped ${object} up` : `slowed ${object} down`;
-  if (action === 'spike')
-    return value < 1 ? 'lowered the traffic' : `sent ${numberWord(value)} times the traffic`;
   if (action === 'set') {
     const { node = target, param = '' } = parseParamTarget(target) ?? {};
     const { params } = nodeOf(model, node).kind;
@@ -104,7 +76,7 @@ export function describeAction(model: Model, input: Input, alreadyNamed = ''): s
     const title = nodeOf(model, target).kind.actions?.[String(args[0])]?.title ?? String(args[0]);
     return `ran “${title}” on ${object}`;
   }
-  return (VERBS[action] ?? 'changed %').replace('%', object);
+  return templateText(SENTENCES[action].did, input).replace('@', object);
 }
 
 /** The node with a name. For the name of a group, its first member. */

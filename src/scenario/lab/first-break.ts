@@ -1,16 +1,11 @@
 /** The faults behind the buttons of the narration. */
-import { ACTIONS, type Input } from '../../kernel/shared/input';
+import { isFaultName, type Input } from '../../kernel/shared/input';
 import type { Lab } from './types';
 import type { ScenarioNode } from '../system/types';
 import { parseInput } from '../text/read-input';
 
 /** A fault that is done now and lasts until it is healed; a spike lasts as long as it says. */
 export type Break = Pick<Input, 'action' | 'target' | 'args'>;
-
-/** Actions that break something; the others turn knobs, heal, or change who is there. */
-const BREAKS: readonly string[] = Object.keys(ACTIONS).filter(
-  (action) => ACTIONS[action as keyof typeof ACTIONS].lasts && action !== 'set',
-);
 
 /** @param actor the node whose own actions count as breaks too */
 function breakIn(text: string, actor: string | undefined): Break | null {
@@ -19,7 +14,7 @@ function breakIn(text: string, actor: string | undefined): Break | null {
   const { action, target, args } = parsed.value;
   const isPause = action === 'spike' && args[0] === 0;
   const isAct = action === 'do' && target === actor;
-  return isAct || (BREAKS.includes(action) && !isPause) ? { action, target, args } : null;
+  return isAct || (isFaultName(action) && !isPause) ? { action, target, args } : null;
 }
 
 /**

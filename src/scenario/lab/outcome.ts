@@ -2,6 +2,7 @@
  * Outcomes that can be searched: those that a lab declares, those that follow from its invariants, and sentences about
  * results.
  */
+import type { ActionName } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
 import { counted } from '../text/wording';
 
@@ -37,7 +38,7 @@ export interface Aim {
   nodes: readonly string[];
   /** Faults of links hit those to one of these nodes. The seeds take them in turns. */
   stores?: readonly string[];
-  actions: readonly string[];
+  actions: readonly ActionName[];
   /** Of a seed without a storm. A fault of several nodes or links counts once. */
   maxFaults: number;
   /** Every second seed is a storm. */

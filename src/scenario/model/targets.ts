@@ -30,7 +30,7 @@ function linksOf(model: Model, target: string): string[] {
 }
 
 function targetsOf(model: Model, { action, target }: Input): string[] {
-  const aim = actionSpec(action)?.target;
+  const aim = actionSpec(action).target;
   const sides = aim === 'sides' || aim === 'any' ? parseSides(target) : null;
   if (sides) {
     const spelt = sides.map((side) => side.flatMap((name) => idsOf(model, name, true)));

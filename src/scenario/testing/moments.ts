@@ -1,6 +1,6 @@
 /** Moments for tests: one fixed moment, and random ones that a user could reach. */
 import fc from 'fast-check';
-import { ACTIONS, type ActionName, type Input } from '../../kernel/shared/input';
+import { ACTION_NAMES, ACTIONS, type ActionName, type Input } from '../../kernel/shared/input';
 import type { ParamValue } from '../../kernel/shared/params';
 import { MOMENT_LIMITS, type Moment, type MomentBranch } from '../formats/links/moment';
 
@@ -76,7 +76,7 @@ function argsOf(action: ActionName): fc.Arbitrary<ParamValue[]> {
 }
 
 const input: fc.Arbitrary<Omit<Input, 'id'>> = fc
-  .constantFrom(...(Object.keys(ACTIONS) as ActionName[]))
+  .constantFrom(...ACTION_NAMES)
   .chain((action) =>
     fc.record({
       action: fc.constant(action),

@@ -8,9 +8,12 @@ import {
   parseMessageTarget,
   parseParamTarget,
   parseSides,
+  type ActionName,
+  type FaultName,
+  type Input,
+  type LinkFault,
 } from '../../kernel/shared/input';
 import { isSentRequest, parseSentRequest, type SentRequest } from '../../kernel/shared/sent-request';
-import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import type { ParamSpec, ParamValue } from '../../kernel/shared/params';
 import { formatDuration } from '../../kernel/shared/time';
@@ -117,7 +120,7 @@ function targetList(naming: Naming, targets: readonly string[]): string {
 
 /** The argument of a fault with its unit: `×5`, `200 ms`, `20 %`; empty when it has none. */
 function amountOf({ action, args: [value] }: Omit<LabelledInput, 'target'>): string {
-  const unit = actionSpec(action)?.arg?.unit;
+  const unit = actionSpec(action).arg?.unit;
   if (typeof value !== 'number') return '';
   const rounded = (number: number): number => Number(number.toPrecision(4));
   if (unit === 'factor') return `×${rounded(value)}`;
@@ -220,8 +223,22 @@ function partitionLabel(naming: Naming, sides: readonly string[][]): string {
   return `Partition ${nodeList(naming, smaller)}${rest ? '' : ` from ${nodeList(naming, larger)}`}`;
 }
 
-/** `@` is the target and `#` the amount. Any other action is its name and its target. */
-const TEMPLATES: Readonly<Partial<Record<string, string>>> = {
+/** `@` is the target and `#` the amount. The actions that are left out have functions of their own. */
+const TEMPLATES: Record<Exclude<ActionName, 'set' | 'do' | 'traffic' | 'spike'>, string> = {
+  crash: 'Crash @',
+  kill: 'Kill @',
+  restart: 'Restart @',
+  pause: 'Pause @',
+  resume: 'Resume @',
+  isolate: 'Isolate @',
+  cut: 'Cut @',
+  restore: 'Restore @',
+  partition: 'Partition @',
+  heal: 'Heal @',
+  join: 'Join @',
+  leave: 'Leave @',
+  add: 'Add @',
+  remove: 'Remove @',
   slow: 'Slow @ #',
   skew: 'Clock skew # on @',
   drift: 'Clock drift # on @',
@@ -236,6 +253,30 @@ const TEMPLATES: Readonly<Partial<Record<string, string>>> = {
   copy: 'Duplicate a message @',
 };
 
+/** A fault's noun in a sketch, its button where a lab suggests it, and its item in the menu of a link. */
+export const FAULT_LABELS: Record<FaultName, { noun: string; button: string }> &
+  Record<LinkFault, { menu: string }> = {
+  crash: { noun: 'crashed', button: 'Crash @' },
+  kill: { noun: 'killed', button: 'Kill @' },
+  pause: { noun: 'paused', button: 'Pause @' },
+  slow: { noun: 'slowed', button: 'Slow @ #' },
+  skew: { noun: 'clock skew', button: 'Skew @' },
+  drift: { noun: 'clock drift', button: 'Drift @' },
+  memory: { noun: 'memory limit', button: 'Memory @' },
+  isolate: { noun: 'isolated', button: 'Isolate @' },
+  cut: { noun: 'link cut', button: 'Cut @', menu: 'Cut' },
+  latency: { noun: 'added delay', button: 'Delay messages', menu: 'Add # latency' },
+  loss: { noun: 'message loss', button: 'Drop some messages', menu: 'Lose #' },
+  duplicate: { noun: 'duplicated messages', button: 'Duplicate messages', menu: 'Duplicate #' },
+  reorder: { noun: 'reordered messages', button: 'Reorder messages', menu: 'Reorder #' },
+  partition: { noun: 'partition', button: 'Partition the network' },
+  spike: { noun: 'spike', button: 'Spike #' },
+};
+
+export function fillLabel(template: string, input: LabelledInput): string {
+  return template.replace(/[@#]/g, (sign) => (sign === '@' ? input.target : amountOf(input)));
+}
+
 /** @param targets the targets of all inputs that the label stands for, when one action has hit several */
 export function inputLabel(input: LabelledInput, naming = NO_NAMES, targets = [input.target]): string {
   const { action, target } = input;
@@ -248,6 +289,5 @@ export function inputLabel(input: LabelledInput, naming = NO_NAMES, targets = [i
   if (action === 'heal' && (target === '' || target === '*')) return 'Heal everything';
   if (sides) return action === 'heal' ? 'Heal the partition' : partitionLabel(naming, sides);
   const where = message ? linkName(naming, message) : targetList(naming, targets);
-  const template = TEMPLATES[action] ?? `${capitalize(action)} @`;
-  return template.replace(/[@#]/g, (sign) => (sign === '@' ? where : amountOf(input)));
+  return fillLabel(TEMPLATES[action], { ...input, target: where });
 }

@@ -1,10 +1,17 @@
 /** Reads inputs in the words that `words.ts` writes. */
-import { actionSpec, ACTIONS, argProblem, type ActionSpec, type Input } from '../../kernel/shared/input';
+import {
+  ACTION_NAMES,
+  actionSpec,
+  argProblem,
+  isActionName,
+  type ActionSpec,
+  type Input,
+} from '../../kernel/shared/input';
 import type { ParamValue } from '../../kernel/shared/params';
 import { parseDurationUs } from '../../kernel/shared/time';
 import type { Checked } from '../../patterns/reading/checked';
 
-const actionNames = Object.keys(ACTIONS).join(', ');
+const actionNames = ACTION_NAMES.join(', ');
 
 /** The times at the start of an input, typed with spaces: `10 s`, `2 s .. 5 s`. */
 const SPACED_TIMES = /^[\d.,]+ ?(?:[mu]?s|sec|min|h)(?: ?\.\. ?[\d.,]+ ?(?:[mu]?s|sec|min|h))?(?=\s)/i;
@@ -19,8 +26,9 @@ export function parseInput(text: string, id: string): Checked<Input> {
   const times = parseTimes(words[0]);
   if (!times) return problem(text, `starts with "${words[0]}", which is no time such as 10s or 2s..5s`);
   const action = words.at(1)?.toLowerCase() ?? '';
+  if (!isActionName(action))
+    return problem(text, `has no known action: "${words.at(1) ?? ''}" is not one of ${actionNames}`);
   const spec = actionSpec(action);
-  if (!spec) return problem(text, `has no known action: "${words.at(1) ?? ''}" is not one of ${actionNames}`);
   if (!spec.lasts && times.untilUs !== null)
     return problem(text, `says until when, but ${action} is over at once`);
   const rest = spec.target === 'sides' || spec.target === 'any' ? joinSides(words.slice(2)) : words.slice(2);

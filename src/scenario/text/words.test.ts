@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ACTIONS, type ActionSpec, type Input } from '../../kernel/shared/input';
+import { ACTION_NAMES, actionSpec, type ActionSpec, type Input } from '../../kernel/shared/input';
 import { parseInput, parseValue } from './read-input';
 import { formatInput, inputWords } from './words';
 
@@ -48,15 +48,14 @@ function argsOf({ arg }: ActionSpec): fc.Arbitrary<Input['args']> {
 }
 
 /** Any input that can be said in words. */
-const input: fc.Arbitrary<Input> = fc
-  .constantFrom(...(Object.entries(ACTIONS) as [string, ActionSpec][]))
-  .chain(([action, spec]) => {
-    const lasts = spec.lasts ? fc.option(fc.integer({ min: 1, max: 9_000_000 })) : fc.constant(null);
-    return fc.tuple(us, lasts, targets[spec.target], argsOf(spec)).map(([atUs, forUs, target, args]) => {
-      const untilUs = forUs === null ? null : atUs + forUs;
-      return { id: 'i1', atUs, untilUs, action, target, args, muted: false };
-    });
+const input: fc.Arbitrary<Input> = fc.constantFrom(...ACTION_NAMES).chain((action) => {
+  const spec = actionSpec(action);
+  const lasts = spec.lasts ? fc.option(fc.integer({ min: 1, max: 9_000_000 })) : fc.constant(null);
+  return fc.tuple(us, lasts, targets[spec.target], argsOf(spec)).map(([atUs, forUs, target, args]) => {
+    const untilUs = forUs === null ? null : atUs + forUs;
+    return { id: 'i1', atUs, untilUs, action, target, args, muted: false };
   });
+});
 
 describe('inputs in words', () => {
   it.each([
@@ -116,7 +115,7 @@ describe('inputs in words', () => {
 
   const starts = (text: string, word: string): string =>
     `The input "${text}" starts with "${word}", which is no time such as 10s or 2s..5s.`;
-  const actions = Object.keys(ACTIONS).join(', ');
+  const actions = ACTION_NAMES.join(', ');
   it.each([
     ['', starts('', '')],
     ['crash s1', starts('crash s1', 'crash')],

@@ -16,8 +16,7 @@ export function formatInput(input: Input): string {
   const times = input.untilUs === null ? exact(input.atUs) : `${exact(input.atUs)}..${exact(input.untilUs)}`;
   const spec = actionSpec(input.action);
   const args = input.args.map((arg) => {
-    if (spec?.arg?.unit === 'duration')
-      return Number(arg) < 0 ? exact(Number(arg)) : `+${exact(Number(arg))}`;
+    if (spec.arg?.unit === 'duration') return Number(arg) < 0 ? exact(Number(arg)) : `+${exact(Number(arg))}`;
     return String(arg);
   });
   return [times, input.action, input.target, ...args].filter((word) => word !== '').join(' ');
@@ -50,7 +49,7 @@ export function inputWords({ action, target, args }: Pick<Input, 'action' | 'tar
   if (action === 'partition') return `partition ${where}`;
   if (action === 'spike' && args[0] === 0) return `${where} no traffic`;
   const verb = action === 'do' ? '' : action;
-  return [where, verb, ...args.map((arg) => argWords(actionSpec(action)?.arg?.unit, arg))]
+  return [where, verb, ...args.map((arg) => argWords(actionSpec(action).arg?.unit, arg))]
     .filter((word) => word !== '')
     .join(' ');
 }

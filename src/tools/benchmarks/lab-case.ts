@@ -57,7 +57,7 @@ function crowd(
     const count = CROWDS.find((name) => name in kind.params && isRelevant(kind.params[name], params));
     if (count !== undefined) knobs[`${id}.${count}`] = Number(params[count]) * times;
     else {
-      const spike = { action: 'spike', target: id, args: [times], muted: false };
+      const spike = { action: 'spike' as const, target: id, args: [times], muted: false };
       inputs.push({ id: `more from ${id}`, atUs: 0, untilUs: null, ...spike });
     }
   }

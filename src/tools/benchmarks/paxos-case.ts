@@ -1,4 +1,5 @@
 /** The cost of a search: short runs of five Paxos servers, in each of which one ballot chooses one value. */
+import type { Input } from '../../kernel/shared/input';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/shared/time';
 import { lab } from '../../labs/paxos/lab';
@@ -13,7 +14,7 @@ const KNOWN_US = 121 * US_PER_MS;
 /** Ballots per second, from the start of the servers on, with the trace hash and every promise of the lab. */
 export function paxosSearch(): number {
   const model = buildModel(builtIn, lab.scenario, { 'clients.sessions': 0 }, 1, lab.invariants);
-  const inputs = [
+  const inputs: Input[] = [
     { id: 'ballot', atUs: 1, untilUs: null, action: 'do', target: 's1', args: ['propose'], muted: false },
   ];
   const chosen = model.catalog.places.get('wishesChosen')?.index ?? -1;

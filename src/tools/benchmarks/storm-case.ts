@@ -52,7 +52,7 @@ const storm: Scenario = {
 
 /** Simulated seconds per real second, with charts, trace and checkpoints as in the playground. */
 export function retryStorm(): number {
-  const input = { id: 'stall', action: 'slow', target: 'server', args: [1000], muted: false };
+  const input = { id: 'stall', action: 'slow' as const, target: 'server', args: [1000], muted: false };
   const log = createLog([{ ...input, atUs: STALL.fromUs, untilUs: STALL.untilUs }]);
   const spec = { scenario: storm, knobs: {}, seed: 7, invariants: [], log };
   const session = new Session(builtIn, spec, { clockMs: () => performance.now() });

@@ -1,6 +1,7 @@
 /** The buttons of the action bar, which inject faults into a node or a link. */
 import { ChevronLeft, Ellipsis } from 'lucide-react';
 import { useState, type MouseEvent, type ReactNode } from 'react';
+import type { ActionName } from '../../../kernel/shared/input';
 import { Tip } from '../../../ui/tip';
 import { classes } from '../../../ui/classes';
 import { inputHandler } from '../../state/actions/action';
@@ -101,7 +102,7 @@ export function LinkButtons({ from, to }: { from: string; to: string }) {
   const closeSubmenu = (): void => {
     setSubmenu(null);
   };
-  const choose = (title: string, action: string, value: number): Choice => ({
+  const choose = (title: string, action: ActionName, value: number): Choice => ({
     title,
     run: () => {
       inputHandler(action, target, value)();

@@ -173,7 +173,7 @@ function KeyRow({ range, isReplicated, names, children, ...choice }: KeyRowProps
 /** The only way to a miss when all keys fit in the cache. */
 function EmptyCaches({ ids }: { ids: readonly string[] }): ReactNode {
   const title = ids.length > 1 ? 'Empty the caches' : 'Empty the cache';
-  const acts = ids.map((target) => ({ action: 'do', target, args: ['empty'] }));
+  const acts = ids.map((target) => ({ action: 'do' as const, target, args: ['empty'] }));
   const empty = async (form: HTMLFormElement | null): Promise<void> => {
     // This button is about to disappear.
     form?.querySelector<HTMLElement>('[type="submit"]')?.focus();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ACTIONS } from '../../../kernel/shared/input';
+import { ACTION_NAMES, isLasting } from '../../../kernel/shared/input';
 import type { Sketch } from '../../../nodes/own-code/view';
 import { boxesOverlap } from '../../../drawing/geometry';
 import { boxOf } from '../../../drawing/widgets/text';
@@ -22,7 +22,7 @@ const nodesOf = (ids: readonly string[], areOpened: boolean): DiagramNode[] =>
 const EMPTY: Sketch = { events: [], hub: 'n1', arrows: [], tags: [], faults: [] };
 
 it('every fault has a label of its own', () => {
-  const actions = Object.entries(ACTIONS).flatMap(([action, { lasts }]) => (lasts ? action : []));
+  const actions = ACTION_NAMES.filter(isLasting);
   const labels = actions.map((action) =>
     faultLabel({
       input: { id: 'f', action, target: 'n1', atUs: 1e6, untilUs: null, args: [], muted: false },
@@ -50,7 +50,7 @@ describe.each([
         const target = `${a.join()} | ${b.join()}`;
         const input = {
           id: 'f',
-          action: 'partition',
+          action: 'partition' as const,
           target,
           atUs: 3e6,
           untilUs: null,
@@ -127,7 +127,7 @@ describe.each([
   it('a wall says for whom it holds, when a node reaches both sides', () => {
     const ids = ['n1', 'n2', 'n3', 'n4'];
     const placed = placeCrowd(ids, nodesOf(['clients', ...ids], false), [], room);
-    const input = { id: 'f', action: 'partition', atUs: 0, untilUs: null, args: [], muted: false };
+    const input = { id: 'f', action: 'partition' as const, atUs: 0, untilUs: null, args: [], muted: false };
     expect(otherSideLabel({ ...input, target: 'n1 | n4,n2' }, placed)).toBe(' from n2 and n4');
     expect(otherSideLabel({ ...input, target: 'n1 | n4,n2,n3' }, placed)).toBe('');
   });

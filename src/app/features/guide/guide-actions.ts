@@ -1,14 +1,9 @@
 /** Compares the user's inputs with those that a guide expects. Pure. */
-import type { Clip } from '../../../protocol/messages';
+import { isHealing, type Input } from '../../../kernel/shared/input';
 import { formatInput } from '../../../scenario/text/words';
-
-type Input = Clip['input'];
 
 /** `trying`: the user is changing the task's knob, but has not reached the required value. */
 type GuideAction = 'nothing' | 'task' | 'trying' | 'other';
-
-/** The actions that end a fault. */
-const HEALING_ACTIONS = ['heal', 'restart', 'resume', 'restore'];
 
 /** A canonical form of a target, independent of the order of its sides and of their nodes. */
 function normalizeTarget(target: string): string {
@@ -26,7 +21,7 @@ function healsAll({ action, target }: Input): boolean {
 /** The strength and duration of a fault are ignored, because the page's buttons offer only some values. */
 function fulfils(input: Input, task: Input): boolean {
   const isSameTarget = normalizeTarget(input.target) === normalizeTarget(task.target);
-  if (HEALING_ACTIONS.includes(input.action) && HEALING_ACTIONS.includes(task.action))
+  if (isHealing(input.action) && isHealing(task.action))
     return isSameTarget || healsAll(input) || healsAll(task);
   // The button + adds a spare, which includes its join.
   if (input.action === 'add' && task.action === 'join') return isSameTarget;

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import type { ActionName } from '../../../kernel/shared/input';
 import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';
 import { stopSetup, type Act, type Guide } from '../../../scenario/formats/guides/guide';
@@ -73,7 +74,7 @@ async function openGuide(index = 0, opened = guide) {
   const { useGuide } = await import('../../state/guide');
   const { select } = await import('../../state/run/store');
   await page.done(player.startGuide(opened, index, lab));
-  const act = (action: string, target: string, ...args: number[]) =>
+  const act = (action: ActionName, target: string, ...args: number[]) =>
     page.done(page.controller.act({ action, target, args }));
   const standsAt = async (stop: number) => {
     expect(useGuide.getState()).toMatchObject({ index: stop, phase: 'standing' });

@@ -1,6 +1,8 @@
 /** Helpers for a lab's suggested faults (its `breaks`): their button titles and their timing. */
+import { actionSpec, isFaultName } from '../../../kernel/shared/input';
 import type { Break } from '../../../scenario/lab/first-break';
 import type { Lab } from '../../../scenario/lab/types';
+import { FAULT_LABELS, fillLabel } from '../../../scenario/text/input-label';
 import { controller } from '../../state/run/controller';
 
 /** The longest simulated time for which a fault waits for its condition. */
@@ -13,17 +15,6 @@ export async function runUntilFaultCondition(when: Lab['firstBreakWhen']): Promi
 }
 
 export function faultTitleOf({ action, target, args }: Break): string {
-  const factor = typeof args[0] === 'number' ? ` ×${args[0]}` : '';
-  const titles: Readonly<Record<string, string>> = {
-    isolate: `Isolate ${target}`,
-    spike: `Spike${factor}`,
-    slow: `Slow ${target}${factor}`,
-    loss: 'Drop some messages',
-    latency: 'Delay messages',
-    duplicate: 'Duplicate messages',
-    reorder: 'Reorder messages',
-    partition: 'Partition the network',
-    cut: `Cut ${target.replace('<->', ' ↔ ').replace('->', ' → ')}`,
-  };
-  return titles[action] ?? `${action.charAt(0).toUpperCase()}${action.slice(1)} ${target}`;
+  const template = isFaultName(action) ? FAULT_LABELS[action].button : `${actionSpec(action).title} @`;
+  return fillLabel(template, { action, args, target: target.replace('<->', ' ↔ ').replace('->', ' → ') });
 }

@@ -43,7 +43,7 @@ describe('a link to a moment', () => {
       id: `i${i + 1}`,
       atUs: 1_000_001 + i * 731_337,
       target: `s${1 + (i % 4)}`,
-      action: i % 2 === 0 ? 'crash' : 'restart',
+      action: (['crash', 'restart'] as const)[i % 2],
     }));
     const log = { branches: [{ ...trunk, inputs }], current: 'b0' };
     expect((await momentLink({ ...smallMoment, log }, PAGE)).length).toBeLessThan(MAX_LINK_CHARS / 2);

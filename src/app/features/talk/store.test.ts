@@ -166,7 +166,15 @@ describe('the file of a talk', () => {
 
   it('opens again, also when indentation would take it past the limit of files', async () => {
     const { talkFile } = await import('./share-talk');
-    const input = { id: 'i', atUs: 1, untilUs: null, action: 'crash', target: 'n1', args: [], muted: false };
+    const input = {
+      id: 'i',
+      atUs: 1,
+      untilUs: null,
+      action: 'crash',
+      target: 'n1',
+      args: [],
+      muted: false,
+    } as const;
     for (const count of [1, 90]) {
       const one = slide('<b>é</b>', { inputs: Array.from({ length: count }, () => input) });
       const talk = {

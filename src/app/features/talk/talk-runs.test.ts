@@ -85,10 +85,11 @@ async function openSpeaker() {
 type Speaker = Awaited<ReturnType<typeof openSpeaker>>;
 
 const MOVES = ['run', 'run', 'crash', 'pause', 'heal', 'rewind', 'event', 'branch', 'add', 'add'] as const;
+type Move = (typeof MOVES)[number];
 const moves = fc.array(fc.tuple(fc.constantFrom(...MOVES), fc.nat(999)), { minLength: 20, maxLength: 20 });
 
 /** Uses the run on screen at random. @returns the slides that were added, and what the run was at each */
-async function addSlides({ controller, state, slideHere, here }: Speaker, made: readonly [string, number][]) {
+async function addSlides({ controller, state, slideHere, here }: Speaker, made: readonly [Move, number][]) {
   const added: { slide: RunSlide; was: Awaited<ReturnType<typeof here>> }[] = [];
   for (const [move, n] of [...made, ['add', 0] as const]) {
     const { position, lab, log } = state();

@@ -1,5 +1,6 @@
 /** The page chooses each variant of each lab, and offers its fault. */
 import { describe, expect, it, vi } from 'vitest';
+import type { ActionName } from '../../../kernel/shared/input';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab as loadLab } from '../../../labs/testing/open-lab';
 import { everyNth } from '../../../labs/testing/sample';
@@ -42,7 +43,7 @@ async function openLab(id: string) {
     shown: () => [app.currentVariant(page.state())?.id, app.variantDiagram(page.state())],
     choose: (name: string) =>
       page.done(app.chooseVariant(variants.find((one) => one.id === name) ?? expect.fail(name))),
-    act: (action: string, target: string, ...args: (string | number)[]) =>
+    act: (action: ActionName, target: string, ...args: (string | number)[]) =>
       page.done(page.controller.act({ action, target, args })),
   };
 }

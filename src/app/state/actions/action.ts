@@ -1,4 +1,5 @@
 /** The types of the actions that menus, buttons and the command palette offer. */
+import type { ActionName } from '../../../kernel/shared/input';
 import type { ActionRequest } from '../../../protocol/messages';
 import { controller } from '../run/controller';
 
@@ -22,7 +23,7 @@ export interface ActionGroup {
 }
 
 /** The handler of a button that gives an input to the run. */
-export function inputHandler(action: string, target: string, ...args: ActionRequest['args']): () => void {
+export function inputHandler(action: ActionName, target: string, ...args: ActionRequest['args']): () => void {
   return () => void controller.act({ action, target, args });
 }
 

@@ -1,10 +1,18 @@
 /**
  * The user's actions on nodes, links and messages, mostly fault injection. Menus, buttons, palette and keys share them.
  */
+import {
+  ACTION_NAMES,
+  actionSpec,
+  isLinkFault,
+  type ActionName,
+  type LinkFault,
+} from '../../../kernel/shared/input';
 import { SEND_REQUEST } from '../../../kernel/shared/sent-request';
 import { labEntries } from '../../../labs/index';
 import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../../../drawing/diagram/down-labels';
+import { FAULT_LABELS, fillLabel } from '../../../scenario/text/input-label';
 import { actTogether } from '../run/act-together';
 import { controller } from '../run/controller';
 import { labelOf } from '../run/naming';
@@ -172,6 +180,13 @@ function trafficActions(id: string): Action[] {
   ];
 }
 
+function linkFaultAction(action: LinkFault, target: string, title = FAULT_LABELS[action].menu): Action {
+  const { arg } = actionSpec(action);
+  const args = arg ? [arg.default] : [];
+  const run = inputHandler(action, target, ...args);
+  return { id: `${action} ${target}`, title: arg ? fillLabel(title, { action, target, args }) : title, run };
+}
+
 /** The faults of a link and the actions that end them. */
 export function linkActions(from: string, to: string): ActionGroup[] {
   const state = useLab.getState();
@@ -179,12 +194,15 @@ export function linkActions(from: string, to: string): ActionGroup[] {
   const target = isTwoWay ? `${from}<->${to}` : `${from}->${to}`;
   const linkTargets = new Set([target, `${to}<->${from}`, `${from}->${to}`, `${to}->${from}`]);
   const hasFault = activeFaults(state).some(({ input }) => linkTargets.has(input.target));
+  const cuts = [
+    linkFaultAction('cut', target, 'Cut both ways'),
+    linkFaultAction('cut', `${from}->${to}`, `Cut ${from} → ${to} only`),
+    linkFaultAction('cut', `${to}->${from}`, `Cut ${to} → ${from} only`),
+  ];
   const actions: Action[] = [
-    { id: `cut ${target}`, title: isTwoWay ? 'Cut both ways' : 'Cut', run: inputHandler('cut', target) },
-    { id: `latency ${target}`, title: 'Add 200 ms latency', run: inputHandler('latency', target, 200_000) },
-    { id: `loss ${target}`, title: 'Lose 20 %', run: inputHandler('loss', target, 0.2) },
-    { id: `duplicate ${target}`, title: 'Duplicate 20 %', run: inputHandler('duplicate', target, 0.2) },
-    { id: `reorder ${target}`, title: 'Reorder 30 %', run: inputHandler('reorder', target, 0.3) },
+    ...ACTION_NAMES.filter(isLinkFault).flatMap((action) =>
+      action === 'cut' && isTwoWay ? cuts : linkFaultAction(action, target),
+    ),
     {
       id: `restore ${target}`,
       title: 'Restore',
@@ -192,22 +210,6 @@ export function linkActions(from: string, to: string): ActionGroup[] {
       run: inputHandler('restore', target),
     },
   ];
-  if (isTwoWay) {
-    actions.splice(
-      1,
-      0,
-      {
-        id: `cut ${from}->${to}`,
-        title: `Cut ${from} → ${to} only`,
-        run: inputHandler('cut', `${from}->${to}`),
-      },
-      {
-        id: `cut ${to}->${from}`,
-        title: `Cut ${to} → ${from} only`,
-        run: inputHandler('cut', `${to}->${from}`),
-      },
-    );
-  }
   return [{ title: `${from} ${isTwoWay ? '↔' : '→'} ${to}`, actions }];
 }
 
@@ -215,7 +217,7 @@ export function linkActions(from: string, to: string): ActionGroup[] {
 export function messageActions(from: string, to: string, number: number): ActionGroup[] {
   const target = `${from}->${to}#${number}`;
   const messageAction = (
-    action: string,
+    action: ActionName,
     title: string,
     help: string,
     ...args: ActionRequest['args']

@@ -1,5 +1,6 @@
 /** Presses + and − in every lab that shows them. */
 import { describe, expect, it, vi } from 'vitest';
+import type { ActionName } from '../../../kernel/shared/input';
 import { createStreams, nextBelow, streamOffset } from '../../../kernel/random';
 import { isLong } from '../../../kernel/testing/effort';
 import { US_PER_S } from '../../../kernel/shared/time';
@@ -26,7 +27,7 @@ function open(labId: string, lab: Lab, seed = lab.scenario.seed) {
     return { ...useLab.getState(), labId, spec, opened, summaries: Object.fromEntries(summaries) };
   };
   const wait = (seconds: number) => void session.advance(session.playheadUs + Math.round(seconds * US_PER_S));
-  const act = (action: string, target: string, ...args: number[]): void => {
+  const act = (action: ActionName, target: string, ...args: number[]): void => {
     session.act({ action, target, args });
     wait(0.001);
   };

@@ -389,7 +389,7 @@ describe('a run that is opened at another place', () => {
     id: 'i1',
     atUs: 300_001,
     untilUs: null,
-    action: 'crash',
+    action: 'crash' as const,
     target: 'back',
     args: [],
     muted: false,

@@ -21,7 +21,7 @@ function inputsAt(atUs: number, acts: readonly ActionRequest[]): Input[] {
 function settingsOf(knobs: KnobValues): Input[] {
   return inputsAt(
     1,
-    Object.entries(knobs).map(([target, value]) => ({ action: 'set', target, args: [value] })),
+    Object.entries(knobs).map(([target, value]) => ({ action: 'set' as const, target, args: [value] })),
   );
 }
 
@@ -104,7 +104,7 @@ describe('on the page', () => {
     const { undo } = await import('./log-changes');
     controller.pause();
     const settings = settingsOf({ 'back.hangRatio': 1, 'back.failureRatio': 0.5, 'back.workers': 7 });
-    for (const act of [...settings, { action: 'crash', target: 'back', args: [] }])
+    for (const act of [...settings, { action: 'crash' as const, target: 'back', args: [] }])
       await done(controller.act(act));
     const pending = (): string[] => healingInputs(state()).map(({ action, target }) => target || action);
     const faults = ['back.hangRatio', 'back.failureRatio', 'heal'];

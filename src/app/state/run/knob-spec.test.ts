@@ -129,7 +129,7 @@ describe('turning a knob', () => {
       id: 'i1',
       atUs: 1,
       untilUs: null,
-      action: 'set',
+      action: 'set' as const,
       target: 'lb.strategy',
       args: ['ring'],
       muted: false,

@@ -1,5 +1,5 @@
 /** Why a rate limiter has allowed too many requests: the first step that made a token too many. */
-import { US_PER_MS } from '../../../kernel/index';
+import { US_PER_MS, type ActionName } from '../../../kernel/index';
 import { listed } from '../../serving/phrases';
 import { oneLine } from '../words';
 import { causeAt, seconds, type Op } from '../workloads/operation';
@@ -51,7 +51,7 @@ const isOfClock = ({ action }: Spell): boolean => action === 'skew' || action ==
 
 /** How far the clock of a node is ahead. What a drift has added stays when it ends. */
 function clockErrorUs(faults: readonly Spell[], atUs: number): number {
-  const activeAt = (us: number, action: string): number[] =>
+  const activeAt = (us: number, action: ActionName): number[] =>
     faults
       .filter((one) => one.action === action && one.atUs <= us && us < one.endedUs)
       .map((one) => one.value);

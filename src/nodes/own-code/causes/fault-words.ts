@@ -56,7 +56,10 @@ function userAction(group: readonly Spell[], nodes: number): string {
     case 'duplicate':
     case 'reorder':
       return `${links} could ${action} messages`;
-    default:
+    case 'slow':
+    case 'memory':
+    case 'spike':
+    case 'set':
       return `${who} ${was(targets)} changed`;
   }
 }

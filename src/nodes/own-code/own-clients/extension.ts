@@ -1,8 +1,8 @@
 /** The inputs that extend a run: they make the clients send further requests. */
-import type { ParamValue } from '../../../kernel/index';
+import type { ActionName, ParamValue } from '../../../kernel/index';
 
 /** As much of an input as these functions read. */
-export type Action = { action: string; target: string; atUs: number; args: readonly ParamValue[] };
+export type Action = { action: ActionName; target: string; atUs: number; args: readonly ParamValue[] };
 
 /** The actions of the clients, each with the number of requests that it sends by default. */
 export const FURTHER_REQUESTS = { requests: 30, burst: 1_000 } as const;

@@ -169,7 +169,7 @@ describe('whatever fails', PATIENT, () => {
     return Array.from({ length: 7 }, () => {
       const [from, id, kind] = [500 + pick(5_000), ids[pick(COUNT)], pick(3)];
       const to = from + 500 + pick(4_000);
-      if (kind < 2) return [during(from, to, ['crash', 'pause'][kind], id)];
+      if (kind < 2) return [during(from, to, kind === 0 ? 'crash' : 'pause', id)];
       const others = [...ids, 'witness'].filter((other) => other !== id);
       return others.map((other) => during(from, to, 'cut', `${id}<->${other}`));
     }).flat();

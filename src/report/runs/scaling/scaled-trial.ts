@@ -2,6 +2,7 @@
  * Runs a trial on the smallest copy of the system that can show its result. A run whose result rests on a pool or
  * on cache hits that the copy distorts is repeated on a larger copy, or at full size.
  */
+import { takesDown } from '../../../kernel/shared/input';
 import { drawnLinks, isCall } from '../../../builder/links';
 import { US_PER_S } from '../../../kernel/shared/time';
 import { cardOf, type DrawnCard } from '../../../scenario/cards/cards';
@@ -43,7 +44,7 @@ function faithfulFactor(pool: PoolLoad, scale: number): number {
 }
 
 function nextFactor({ fault }: Trial, { pools, asked, harmed }: TrialResult, scale: number): number {
-  const isLoss = fault?.action === 'crash' || fault?.action === 'kill';
+  const isLoss = fault && takesDown(fault.action);
   // A connection pool that is too large fails to protect the workers, and so can invent an outage.
   const isProtected = pools.some((pool) => pool.resource === 'connections' && isBusy(pool));
   if (isLoss && !isProtected && harmed >= TOTAL_OUTAGE * asked) return scale;

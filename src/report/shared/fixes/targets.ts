@@ -1,4 +1,5 @@
 /** Chooses the failures of a report that need a fix, and the candidates for each. */
+import { takesDown } from '../../../kernel/shared/input';
 import { costOf } from '../../../builder/cost';
 import { breachOf, fitToChallenge, type Limits } from '../../../builder/limits';
 import { cardOf } from '../../../scenario/cards/cards';
@@ -25,7 +26,7 @@ export interface FixTarget {
   capacityFactor: number | null;
 }
 
-export const isLoss = ({ fault: { action } }: FixTarget): boolean => action === 'crash' || action === 'kill';
+export const isLoss = ({ fault }: FixTarget): boolean => takesDown(fault.action);
 
 /** An overload first, and then the failures, the worst first. */
 export function targetsOf(report: Report): FixTarget[] {

@@ -13,7 +13,7 @@ function titleOf({ action, target }: Input): string {
   if (takesDown(action)) return `restarting ${target}`;
   if (action === 'pause') return `resuming ${target}`;
   if (action === 'spike') return 'ending the spike';
-  return actionSpec(action)?.target === 'node' && action !== 'isolate'
+  return actionSpec(action).target === 'node' && action !== 'isolate'
     ? `healing ${target}`
     : 'healing the links';
 }
@@ -36,7 +36,7 @@ function faultEndings(clips: readonly Clip[]): Mitigation[] {
 function revertInput({ model }: Simulation, inputs: readonly Input[], input: Input): Mitigation[] {
   const { action, target, atUs: afterUs } = input;
   if (action === 'leave' || action === 'remove') {
-    const adds = { action: action === 'leave' ? 'join' : 'add', target, args: [], afterUs };
+    const adds = { action: action === 'leave' ? 'join' : 'add', target, args: [], afterUs } as const;
     return [{ title: `bringing ${target} back`, ends: [], adds }];
   }
   const knob = action === 'set' ? parseParamTarget(target) : null;
@@ -60,7 +60,7 @@ function restarts({ world }: Simulation): Mitigation[] {
   const selfCrashed = world.nodes.filter(({ present, up, crashes }) => present && !up && crashes === 0);
   const backlogged = world.nodes.filter(({ up, openRequests }) => up && openRequests >= MIN_BACKLOG);
   return [
-    ...selfCrashed.map(({ id: target, sinceUs: afterUs }) => ({
+    ...selfCrashed.map(({ id: target, sinceUs: afterUs }): Mitigation => ({
       title: `starting ${target} again`,
       ends: [],
       adds: { action: 'restart', target, args: [], afterUs },
@@ -68,7 +68,7 @@ function restarts({ world }: Simulation): Mitigation[] {
     ...backlogged
       .sort((a, b) => b.openRequests - a.openRequests)
       .slice(0, 2)
-      .map(({ id: target }) => ({
+      .map(({ id: target }): Mitigation => ({
         title: `a quick restart of ${target}`,
         ends: [],
         adds: { action: 'crash', target, args: [], afterUs: 0, lastsUs: RESTART_US },

@@ -3,7 +3,7 @@
  * file, and stored as a draft. In each case all its fields are checked.
  */
 import * as v from 'valibot';
-import { ACTIONS, actionSpec, argProblem, type Input } from '../../../kernel/shared/input';
+import { ACTION_NAMES, argProblem, isLasting, type Input } from '../../../kernel/shared/input';
 import type { ParamValue } from '../../../kernel/shared/params';
 import type { Checked } from '../../../patterns/reading/checked';
 import {
@@ -119,7 +119,7 @@ export const inputForm = v.strictObject({
   id: idText,
   atUs: time,
   untilUs: v.nullable(wholeBetween(0, 2 * MOMENT_LIMITS.us)),
-  action: v.picklist(Object.keys(ACTIONS), 'must be the name of an action'),
+  action: v.picklist(ACTION_NAMES, 'must be the name of an action'),
   target: textOf(TARGET_LENGTH),
   args: listOf(paramValue, 8, 'values'),
   muted: v.boolean('must be true or false'),
@@ -259,8 +259,7 @@ function placed(path: readonly (string | number)[], says: string, whereabouts: W
 /** The problems with an input that its schema cannot express. */
 export function inputProblem({ atUs, untilUs, action, args }: Input): string | null {
   if (untilUs !== null && untilUs <= atUs) return 'ends before it begins';
-  if (untilUs !== null && actionSpec(action)?.lasts !== true)
-    return `has an end, but ${action} is over at once`;
+  if (untilUs !== null && !isLasting(action)) return `has an end, but ${action} is over at once`;
   const problem = argProblem(action, args);
   return problem === null ? null : `does not fit: ${problem.replace(/\.$/, '')}`;
 }

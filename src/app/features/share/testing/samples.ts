@@ -1,6 +1,7 @@
 /** Test helpers that create samples of stored user data, and open them as the page does, but without a browser. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ActionName } from '../../../../kernel/shared/input';
 import { loadLab } from '../../../../labs/index';
 import { createLog } from '../../../../run/shared/log';
 import { Session } from '../../../../run/session';
@@ -72,7 +73,13 @@ export async function makeSample(id: string, lab: Lab): Promise<{ lab: string; l
   const victim = present.find(({ kind }) => nodeKinds.get(kind)?.isSource !== true) ?? present[0];
   const spec = { scenario, knobs: {}, seed: 4711, invariants };
   const session = new Session(builtIn, { ...spec, log: createLog() }, { clockMs: () => 0, recorded: false });
-  const actAt = (ms: number, action: string, target: string, args: number[] = [], lastsMs?: number): void => {
+  const actAt = (
+    ms: number,
+    action: ActionName,
+    target: string,
+    args: number[] = [],
+    lastsMs?: number,
+  ): void => {
     session.seek(ms * US_PER_MS);
     session.act({ action, target, args, ...(lastsMs ? { lastsUs: lastsMs * US_PER_MS } : {}) });
   };

@@ -1,4 +1,5 @@
 /** Divides what the user has done into the settings of their system, and the faults against which it is compared. */
+import { isHealing } from '../../../../kernel/shared/input';
 import { isSentRequest } from '../../../../kernel/shared/sent-request';
 import { US_PER_S } from '../../../../kernel/shared/time';
 import type { Clip, RunSpec } from '../../../../protocol/messages';
@@ -41,7 +42,7 @@ export function withKnobs(
 
 /** A change of a setting is a fault if it ends by itself, if *Heal* resets it, or if the lab injects it as one. */
 export function roleOf(state: OpenLab, input: Input): 'fault' | 'repair' | 'variant' | 'setting' {
-  if (['heal', 'restart', 'resume', 'restore'].includes(input.action)) return 'repair';
+  if (isHealing(input.action)) return 'repair';
   if (input.action !== 'set') return 'fault';
   const { lab, lesson } = state;
   const variants = lesson.variants?.list ?? [];

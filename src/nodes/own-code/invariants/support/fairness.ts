@@ -1,12 +1,12 @@
 /** What may be asked of a solution under the faults of a run. Users make faults by hand that no check has. */
-import { isCut, type SeenNode, type SeenWorld } from '../../../../kernel/index';
+import { isCut, isHealing, type ActionName, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import { ASK_FROM_US, FAULT_SETS, type FaultSet } from '../../shared/rules';
 
-/** Actions that do no harm to own nodes. */
-const HARMLESS = ['heal', 'restart', 'resume', 'restore', 'deliver', 'slow', 'memory', 'spike'];
+/** Actions that do no harm to own nodes, besides those that heal. */
+const HARMLESS: readonly ActionName[] = ['deliver', 'slow', 'memory', 'spike'];
 
 /** The fault of an exercise that covers an action. */
-const COVERED_BY: Readonly<Partial<Record<string, string>>> = {
+const COVERED_BY: Readonly<Partial<Record<ActionName, ActionName>>> = {
   kill: 'crash',
   isolate: 'partition',
   cut: 'partition',
@@ -17,11 +17,11 @@ const COVERED_BY: Readonly<Partial<Record<string, string>>> = {
   reorder: 'latency',
 };
 
-type Fault = { action: string; target: string; atUs: number };
+type Fault = { action: ActionName; target: string; atUs: number };
 
 /** Why a solution need not survive a fault; empty when it must. */
 export function excuseFor({ action, target, atUs }: Fault, { id, params }: SeenNode): string {
-  if (HARMLESS.includes(action)) return '';
+  if (!isFault({ action })) return '';
   const fault = COVERED_BY[action] ?? action;
   const { title, actions }: { title: string; actions: readonly string[] } =
     FAULT_SETS[params.faults as FaultSet];
@@ -34,7 +34,8 @@ export function excuseFor({ action, target, atUs }: Fault, { id, params }: SeenN
     : '';
 }
 
-export const isFault = ({ action }: Pick<Fault, 'action'>): boolean => !HARMLESS.includes(action);
+export const isFault = ({ action }: Pick<Fault, 'action'>): boolean =>
+  !isHealing(action) && !HARMLESS.includes(action);
 export const hasFault = ({ clips }: SeenWorld): boolean => clips.some(isFault);
 
 /** The one node that is down, paused or cut off, while the others are a majority without any fault. */

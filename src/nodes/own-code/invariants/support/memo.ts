@@ -1,5 +1,5 @@
 /** What the invariant `own-verdict` remembers. */
-import type { AppendLog, LostMessage, Message, Shared } from '../../../../kernel/index';
+import type { AppendLog, LastingAction, LostMessage, Message, Shared } from '../../../../kernel/index';
 import type { Sketch } from '../../view';
 import type { Cause, Finding } from '../../workloads/operation';
 
@@ -18,7 +18,7 @@ export type Passage = Shared &
 /** A fault from its `event` up to the event `ended`. That and `endedUs` are infinite while it lasts. */
 export type Spell = {
   id: string;
-  action: string;
+  action: LastingAction;
   target: string;
   atUs: number;
   event: number;

@@ -1,5 +1,5 @@
 /** The faults of a run, each from its beginning to its end. */
-import { diskOf, type SeenWorld } from '../../../../kernel/index';
+import { diskOf, takesDown, type SeenWorld } from '../../../../kernel/index';
 import { OWN_NODE } from '../../own-node/state';
 import type { History } from '../../workloads/operation';
 import type { Memo, Spell } from './memo';
@@ -16,7 +16,7 @@ export function followFaults({ spells }: Memo, { clips, nodes, events, nowUs }: 
   }
 }
 
-export const isCrash = ({ action }: Spell): boolean => action === 'crash' || action === 'kill';
+export const isCrash = ({ action }: Spell): boolean => takesDown(action);
 
 export function firstCrashIn(spells: readonly Spell[]): History['firstCrash'] {
   const [first, second] = [spells.at(0), spells.at(1)];

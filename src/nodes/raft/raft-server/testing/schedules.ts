@@ -1,5 +1,5 @@
 /** Random faults for a cluster, from a seed: crashes, pauses, bad links, partitions, and jumping clocks. */
-import type { Input } from '../../../../kernel/shared/input';
+import type { ActionName, Input } from '../../../../kernel/shared/input';
 import { at, during } from '../../../../kernel/testing/tiny';
 import { serverIds, type ClusterParts } from './cluster';
 
@@ -22,7 +22,7 @@ export type Schedule = {
 type Fault = (
   random: () => number,
   servers: readonly string[],
-) => [action: string, target: string, arg?: number];
+) => [action: ActionName, target: string, arg?: number];
 
 function one<T>(random: () => number, from: readonly T[]): T {
   return from[Math.floor(random() * from.length)];
