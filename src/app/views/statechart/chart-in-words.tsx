@@ -1,12 +1,12 @@
 /** The text alternative to the diagram of a state machine. */
 import type { ChartEdge, StateChart } from '../../../protocol/messages';
-import { edgeKey } from './arrows';
-import { stateLabel, describeEdge } from './last-change';
+import { edgeKey } from '../../../drawing/views/statechart/arrows';
+import { stateLabel, describeEdge } from '../../../drawing/views/statechart/last-change';
 import styles from './statechart.module.css';
 
 /**
  * Describes the chart in words for screen readers: its states, and the possible events in the current state. The events
- * are visible to all users when the chart had to leave out guards.
+ * are visible to all users when the chart had to leave some out.
  */
 export function ChartInWords({
   chart,

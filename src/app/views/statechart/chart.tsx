@@ -3,13 +3,13 @@ import type { MachineView, StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { formatCount } from '../../../drawing/text/format';
 import styles from './chart.module.css';
-import { itemAt } from './compact/item-at';
-import { COUNT_PX, PILL_HEIGHT_PX } from './fit';
-import type { Box, Route } from './geometry';
-import { LABEL_PX, PAD_PX, ROW_PX, textBesideMark, type LabelRow } from './labels';
-import { stateLabel, describeEdge, type EdgeHighlights } from './last-change';
-import { TITLE_PX, type ChartLayout, type DrawnArrow } from './layout';
-import { edgeKey } from './arrows';
+import { itemAt } from '../../../drawing/views/statechart/item-at';
+import { COUNT_PX, PILL_HEIGHT_PX, TITLE_PX } from '../../../drawing/views/statechart/fit';
+import type { Box, Route } from '../../../drawing/views/statechart/geometry';
+import { LABEL_PX, PAD_PX, ROW_PX, type LabelRow } from '../../../drawing/views/statechart/labels';
+import { stateLabel, describeEdge, type EdgeHighlights } from '../../../drawing/views/statechart/last-change';
+import type { ChartLayout, DrawnArrow } from '../../../drawing/views/statechart/layout';
+import { edgeKey } from '../../../drawing/views/statechart/arrows';
 import { formatStay, statesOf, type TrailState } from './trail';
 import { TrailNumber } from './trail-number';
 
@@ -26,7 +26,7 @@ interface ChartProps {
 
 /** Draws states as cards and transitions as arrows. `ChartInWords` is its text alternative. */
 export function Chart({ chart, layout, now, highlights, label, others }: ChartProps) {
-  const { view, cards, parts: arrows, start } = layout;
+  const { view, cards, parts: arrows } = layout;
   const visited = now ? statesOf(highlights.trail, now.mode) : [];
   return (
     <svg
@@ -35,10 +35,6 @@ export function Chart({ chart, layout, now, highlights, label, others }: ChartPr
       role="img"
       aria-label={label}
     >
-      {start && <InitialStateMarker box={start} />}
-      {arrows.map((arrow) => (
-        <ActualSourceRoute key={keyOf(arrow)} arrow={arrow} highlights={highlights} />
-      ))}
       {arrows.map((arrow) => (
         <Arrow key={keyOf(arrow)} arrow={arrow} chart={chart} highlights={highlights} />
       ))}
@@ -63,19 +59,6 @@ export function Chart({ chart, layout, now, highlights, label, others }: ChartPr
 
 function keyOf({ kind, from, to }: DrawnArrow): string {
   return `${kind} ${from} ${to}`;
-}
-
-/** The mark of the initial state. */
-function InitialStateMarker({ box }: { box: Box }) {
-  const x = box.x + box.w / 2;
-  const bottom = box.y + box.h;
-  return (
-    <g className={styles.start}>
-      <circle cx={x} cy={box.y + 4} r="3.5" />
-      <path d={`M${x} ${box.y + 4}V${bottom - 4}`} />
-      <path d={ARROWHEAD_PATH} transform={`translate(${x} ${bottom - 1}) rotate(90)`} />
-    </g>
-  );
 }
 
 interface StateProps {
@@ -201,15 +184,6 @@ function Arrowhead({ route: { tip, angle } }: { route: Route }) {
   );
 }
 
-/** After a transition along a "from any state" arrow, draws the route from the actual source state. */
-function ActualSourceRoute({ arrow, highlights }: { arrow: DrawnArrow; highlights: EdgeHighlights }) {
-  const isTaken = toneOf(arrow, highlights) === 'taken';
-  const sourceRoute = isTaken
-    ? arrow.sourceRoutes.find(({ from }) => from === highlights.taken?.from)
-    : undefined;
-  return sourceRoute ? <path d={sourceRoute.route.d} className={styles.sourceRoute} /> : null;
-}
-
 function tooltipOf(arrow: DrawnArrow, chart: StateChart): string {
   const says = arrow.edges.map((edge) => `${stateLabel(chart, edge.from)}: ${describeEdge(chart, edge)}`);
   return says.join('\n');
@@ -283,7 +257,7 @@ function Line({ arrow, rows, y, highlights }: LineProps) {
               data-taken={isTaken || undefined}
             >
               {index > 0 && ' '}
-              {markPx === null ? row.text : textBesideMark(row.text)}
+              {row.text}
             </tspan>
           );
         })}

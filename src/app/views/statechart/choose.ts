@@ -1,7 +1,7 @@
 /** Chooses the machine to show, and its name. */
 import type { MachineView, Mark } from '../../../protocol/messages';
 import { historyOf } from './history';
-import { lowerFirst } from './last-change';
+import { lowerFirst } from '../../../drawing/views/statechart/last-change';
 
 /** A machine and the node it belongs to. */
 export interface MachineOfNode {

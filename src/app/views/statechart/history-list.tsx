@@ -6,7 +6,7 @@ import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { WhyButton } from '../why-button';
 import { rowsAround, type RecordedTransition } from './history';
-import { stateLabel } from './last-change';
+import { stateLabel } from '../../../drawing/views/statechart/last-change';
 import styles from './statechart.module.css';
 
 const MAX_ROWS = 60;

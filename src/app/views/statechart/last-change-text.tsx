@@ -1,7 +1,7 @@
 /** The text that describes the last event of a state machine. */
 import { Ban } from 'lucide-react';
 import type { StateChange, StateChart } from '../../../protocol/messages';
-import { describeChange, describeRejections } from './last-change';
+import { describeChange, describeRejections } from '../../../drawing/views/statechart/last-change';
 import styles from './statechart.module.css';
 
 /** Describes the last event, and lists the guards that rejected it. `shown` is the part of `chart` that is drawn. */

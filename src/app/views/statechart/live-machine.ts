@@ -6,7 +6,7 @@ import { guidedOperation } from '../../state/lesson/paced';
 import { useLab } from '../../state/run/store';
 import { useInspection } from '../../state/run/use-inspection';
 import type { MachineOfNode } from './choose';
-import { filterChart, usedOptions } from './filter-chart';
+import { filterChart, usedOptions } from '../../../drawing/views/statechart/filter-chart';
 import { follow, followedOperation, LINGER_MS, NOT_FOLLOWING, operationOfCard } from './following';
 import { historyOf, operationHistory, type RecordedTransition } from './history';
 import { trailOf } from './trail';

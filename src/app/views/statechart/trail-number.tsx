@@ -1,8 +1,8 @@
 /** The place of a transition in the trail, as a number on its arrow. */
 import { memo } from 'react';
 import styles from './chart.module.css';
-import type { ChartLayout, DrawnArrow } from './layout';
-import { NUMBER_RADIUS_PX, numberPosition } from './number-position';
+import type { ChartLayout, DrawnArrow } from '../../../drawing/views/statechart/layout';
+import { NUMBER_RADIUS_PX, numberPosition } from '../../../drawing/views/statechart/number-position';
 
 export const TrailNumber = memo(function TrailNumber({
   layout,

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { StateChange, StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { stateLabel } from './last-change';
+import { stateLabel } from '../../../drawing/views/statechart/last-change';
 import { formatStay, statesOf } from './trail';
 import styles from './trail-text.module.css';
 

@@ -1,7 +1,7 @@
 /** Cached text measurement for the layout of a state machine. */
 import { useEffect, useState } from 'react';
 import { widthOf } from '../../../drawing/text/text-width';
-import type { Measure } from './labels';
+import type { Measure } from '../../../drawing/views/statechart/labels';
 
 /** The font weight of highlighted labels, which are the widest. */
 const WEIGHT = 650;

@@ -3,7 +3,7 @@ import { Maximize2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { IconButton } from '../../../../ui/button';
 import { machineNameOf } from '../../../views/statechart/choose';
-import { describeCurrentState, highlightsOf } from '../../../views/statechart/last-change';
+import { describeCurrentState, highlightsOf } from '../../../../drawing/views/statechart/last-change';
 import { useDrawnChart, useTrail, useTransitions } from '../../../views/statechart/live-machine';
 import { ScaledChart } from '../../../views/statechart/scaled-chart';
 import { TrailText } from '../../../views/statechart/trail-text';

@@ -2,8 +2,12 @@
 import { useRef, useState } from 'react';
 import { useSize } from '../../../../ui/use-size';
 import { Chart } from '../../../views/statechart/chart';
-import { STRIP_HEIGHT_PX } from '../../../views/statechart/fit';
-import { describeCurrentState, describeEdge, highlightsOf } from '../../../views/statechart/last-change';
+import { STRIP_HEIGHT_PX } from '../../../../drawing/views/statechart/fit';
+import {
+  describeCurrentState,
+  describeEdge,
+  highlightsOf,
+} from '../../../../drawing/views/statechart/last-change';
 import { useDrawnChart, useTrail, useTransitions } from '../../../views/statechart/live-machine';
 import { TrailText } from '../../../views/statechart/trail-text';
 import styles from './machine-strip.module.css';

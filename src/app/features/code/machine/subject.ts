@@ -2,7 +2,7 @@
 import type { CodeCall, CodeEvent, MachineView, StateChange } from '../../../../protocol/messages';
 import { concernsNode, firstMachineOf, type MachineOfNode } from '../../../views/statechart/choose';
 import { isTransitionOf } from '../../../views/statechart/history';
-import { takenEdge } from '../../../views/statechart/last-change';
+import { takenEdge } from '../../../../drawing/views/statechart/last-change';
 
 /** What the lit code is about, and the transitions of its event. */
 export type Explained = Pick<CodeCall, 'node' | 'subject'> & Pick<CodeEvent, 'transitions'>;

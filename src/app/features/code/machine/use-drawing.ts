@@ -1,9 +1,9 @@
 /** Lays out a machine for a strip. */
 import { useMemo } from 'react';
 import type { ChartEdge, StateChart } from '../../../../protocol/messages';
-import { excerptsOf, fitStrip, fitView } from '../../../views/statechart/fit';
-import type { Measure } from '../../../views/statechart/labels';
-import type { ChartLayout } from '../../../views/statechart/layout';
+import { excerptsOf, fitStrip, fitView } from '../../../../drawing/views/statechart/fit';
+import type { Measure } from '../../../../drawing/views/statechart/labels';
+import type { ChartLayout } from '../../../../drawing/views/statechart/layout';
 import { useMeasure } from '../../../views/statechart/use-measure';
 
 /** A running machine returns to the same states again and again, so each excerpt is laid out once. */

@@ -1,9 +1,9 @@
 /** Chooses the drawing of a machine for the space of the view, or of the strip above the code. */
 import type { ChartEdge, StateChart } from '../../../protocol/messages';
-import { layoutCompact, type CompactStyle } from './compact/layout';
 import { LABEL_PX, type Measure } from './labels';
-import { layoutChart, TITLE_PX, type ChartLayout } from './layout';
+import { layoutChart, type ChartLayout, type ChartStyle } from './layout';
 
+export const TITLE_PX = 13;
 export const PILL_HEIGHT_PX = 24;
 /** The part of a pill that holds the number of other operations in its state: four digits. */
 export const COUNT_PX = 34;
@@ -13,8 +13,9 @@ export const VIEW_WIDTH_PX = { usual: 460, phone: 340 };
 
 const PILLS = { cardHeight: PILL_HEIGHT_PX, minCardWidth: 64, hasLoops: false, marksGuards: false };
 const CARDS = { cardHeight: 40, titlePx: TITLE_PX, minCardWidth: 84, cardPadding: 32, marksGuards: true };
+const NARROW_CARDS = { ...CARDS, minCardWidth: 88, cardPadding: 20 };
 
-function pillsOf(hasCounts: boolean): CompactStyle {
+function pillsOf(hasCounts: boolean): ChartStyle {
   return hasCounts
     ? { ...PILLS, titlePx: LABEL_PX, cardPadding: 14 + COUNT_PX }
     : { ...PILLS, titlePx: TITLE_PX, cardPadding: 24 };
@@ -22,15 +23,27 @@ function pillsOf(hasCounts: boolean): CompactStyle {
 
 /** The heights at which a grid is tried. The first leaves room for the transitions in the lowest window. */
 const VIEW_HEIGHTS_PX = [230, 310];
+/** The widths at which a tall grid is tried, as multiples of the available one. A wider drawing is scaled down. */
+const WIDTH_FACTORS = [1, 1.1, 1.2, 1.35, 1.5, 1.75, 2, 2.5, 3, 4];
+const MIN_WIDTH_PX = 280;
 
-/** The roomiest grid that fits the width in little height, else the ring, which is as high as it has to be. */
+/**
+ * The roomiest grid that fits the width in little height, else one that is as tall as it has to be.
+ * @throws RangeError for a machine that is far denser than those of the patterns, which the tests all draw
+ */
 export function fitView(chart: StateChart, width: number, hasCounts: boolean, measure: Measure): ChartLayout {
   for (const height of VIEW_HEIGHTS_PX)
     for (const style of [{ ...CARDS, hasLoops: true }, { ...CARDS, hasLoops: false }, pillsOf(hasCounts)]) {
-      const grid = layoutCompact(chart, { width, height }, style, measure);
+      const grid = layoutChart(chart, { width, height }, style, measure);
       if (grid) return grid;
     }
-  return layoutChart(chart, { width, height: 0 }, measure);
+  for (const factor of WIDTH_FACTORS)
+    for (const hasLoops of factor === 1 ? [true, false] : [false]) {
+      const space = { width: Math.round(Math.max(MIN_WIDTH_PX, width) * factor), height: Infinity };
+      const grid = layoutChart(chart, space, { ...NARROW_CARDS, hasLoops }, measure);
+      if (grid) return grid;
+    }
+  throw new RangeError(`The machine ${chart.id} has too many states or transitions to be drawn.`);
 }
 
 /** Null when the chart does not fit the strip. */
@@ -40,7 +53,7 @@ export function fitStrip(
   hasCounts: boolean,
   measure: Measure,
 ): ChartLayout | null {
-  return layoutCompact(chart, { width, height: STRIP_HEIGHT_PX }, pillsOf(hasCounts), measure);
+  return layoutChart(chart, { width, height: STRIP_HEIGHT_PX }, pillsOf(hasCounts), measure);
 }
 
 /**

@@ -1,18 +1,31 @@
 /**
- * Draws a machine in little height: its states in a grid of few rows, joined by horizontal and vertical lines. Unlike
- * the ring of `../layout.ts` it never grows beyond its space, so it can fail.
+ * Lays out a machine: its states in a grid, joined by horizontal and vertical lines. The result depends only on the
+ * machine, the available space and the widths of the texts.
  */
-import type { StateChart } from '../../../../protocol/messages';
-import { arrowsOf } from '../arrows';
-import { boundsOf, type Box } from '../geometry';
-import { compactLabelForms, type Measure } from '../labels';
-import type { AvailableSpace, ChartLayout } from '../layout';
+import type { StateChart } from '../../../protocol/messages';
+import { arrowsOf, type ChartArrow } from './arrows';
+import { boundsOf, type Box, type Route } from './geometry';
+import { labelForms, type Measure } from './labels';
 import { arrangements, columnWidths, MIN_GAP_PX, type Cell, type Graph } from './cells';
 import { itemAt } from './item-at';
 import { routeOf } from './paths';
-import { routeArrows, type LabelledArrow } from './router';
+import { routeArrows, type AvailableSpace, type LabelledArrow, type PlacedLabel } from './router';
 
-export interface CompactStyle {
+export interface DrawnArrow extends ChartArrow, PlacedLabel {
+  route: Route;
+}
+
+export interface ChartLayout {
+  /** The visible area. It has the requested width and the necessary height. */
+  view: Box;
+  cards: readonly { id: string; box: Box }[];
+  /** The arrows, each with its route and label. */
+  parts: readonly DrawnArrow[];
+  /** Whether transitions from a state to itself were left out. */
+  shortened: boolean;
+}
+
+export interface ChartStyle {
   cardHeight: number;
   titlePx: number;
   minCardWidth: number;
@@ -25,19 +38,24 @@ export interface CompactStyle {
 }
 
 const MARGIN_PX = 2;
-const ROW_GAP_PX = { min: 24, max: 56 };
+const MIN_ROW_GAP_PX = 24;
+/** In little height, the search for more than `maxArrows` is slow, and its result unreadable. */
+const LOW = { maxRows: 4, maxArrows: 18, rowGapPx: 56, sidePx: MARGIN_PX, retries: 5 };
+/** Without a limit of height, labels go between the rows, and long arrows along the sides. */
+const TALL = { maxRows: 8, maxArrows: Infinity, rowGapPx: 120, sidePx: 36, retries: 15 };
 /** The height that is left for arrows above and below the cards. */
 const OUTER_LANES_PX = 28;
 const ARRANGEMENTS_PER_GRID = 8;
-const MAX_ROWS = 4;
-/** Beyond this the search is slow, and its result unreadable. */
-const MAX_ARROWS = 18;
 const COST_PER_ROW = 160;
 const COST_PER_RANK = 8;
 
 interface Machine extends Graph {
   ids: readonly string[];
   arrows: readonly LabelledArrow[];
+}
+
+function limitsOf({ height }: AvailableSpace): typeof LOW {
+  return height === Infinity ? TALL : LOW;
 }
 
 /** The gap after each column, in proportion to the labels of the straight arrows that cross it. */
@@ -65,12 +83,13 @@ function cardsAt(
   h: number,
 ): Map<string, Box> {
   const columns = columnWidths(cells, machine.widths);
-  const gaps = gapsOf(machine, cells, columns, space.width - 2 * MARGIN_PX);
+  const { sidePx, rowGapPx } = limitsOf(space);
+  const gaps = gapsOf(machine, cells, columns, space.width - 2 * sidePx);
   const lefts = columns.map((_, at) => columns.slice(0, at).reduce((x, w, i) => x + w + itemAt(gaps, i), 0));
   const inset = Math.floor((space.width - itemAt(lefts, -1) - itemAt(columns, -1)) / 2);
   const rows = 1 + Math.max(...cells.map(({ row }) => row));
   const rowGap = Math.min(
-    ROW_GAP_PX.max,
+    rowGapPx,
     Math.floor((space.height - OUTER_LANES_PX - rows * h) / Math.max(1, rows - 1)),
   );
   return new Map(
@@ -84,12 +103,12 @@ function cardsAt(
   );
 }
 
-function machineOf(chart: StateChart, style: CompactStyle, measure: Measure): Machine {
+function machineOf(chart: StateChart, style: ChartStyle, measure: Measure): Machine {
   const states = chart.modes.toSorted(
     (a, b) => Number(b.id === chart.initial) - Number(a.id === chart.initial),
   );
   const ids = states.map(({ id }) => id);
-  const arrows = arrowsOf(chart).parts.filter(({ kind }) => style.hasLoops || kind !== 'loop');
+  const arrows = arrowsOf(chart).filter(({ kind }) => style.hasLoops || kind !== 'loop');
   return {
     ids,
     // Even widths keep the middles of all cards in a column on one pixel.
@@ -99,19 +118,25 @@ function machineOf(chart: StateChart, style: CompactStyle, measure: Measure): Ma
     edges: arrows
       .filter(({ kind }) => kind === 'bundle')
       .map(({ from, to }) => [ids.indexOf(from), ids.indexOf(to)]),
-    arrows: arrows.map((arrow) => ({ arrow, forms: compactLabelForms(arrow, measure, style.marksGuards) })),
+    arrows: arrows.map((arrow) => ({ arrow, forms: labelForms(arrow, measure, style.marksGuards) })),
   };
 }
 
 /** The arrangements to try, those with few rows first. Each has a cost that is added to that of its arrows. */
-function* proposals(machine: Machine, { width, height }: AvailableSpace, cardHeight: number) {
+function* proposals(machine: Machine, space: AvailableSpace, cardHeight: number) {
+  const { width, height } = space;
+  const { maxRows, sidePx } = limitsOf(space);
   const states = machine.ids.length;
-  const fitting = Math.floor((height - OUTER_LANES_PX + ROW_GAP_PX.min) / (cardHeight + ROW_GAP_PX.min));
+  const fitting = Math.floor((height - OUTER_LANES_PX + MIN_ROW_GAP_PX) / (cardHeight + MIN_ROW_GAP_PX));
   const seen = new Set<string>();
-  for (let rows = 1; rows <= Math.min(MAX_ROWS, fitting, states); rows++) {
+  for (
+    let rows = height === Infinity ? Math.ceil(states / 2) : 1;
+    rows <= Math.min(maxRows, fitting, states);
+    rows++
+  ) {
     const least = Math.ceil(states / rows);
     for (const columns of rows === 1 ? [least] : [least, least + 1]) {
-      const grid = { rows, columns, width: width - 2 * MARGIN_PX };
+      const grid = { rows, columns, width: width - 2 * sidePx };
       for (const [rank, cells] of arrangements(machine, grid, ARRANGEMENTS_PER_GRID).entries()) {
         const key = JSON.stringify(cells);
         if (!seen.has(key))
@@ -123,21 +148,21 @@ function* proposals(machine: Machine, { width, height }: AvailableSpace, cardHei
 }
 
 /** Null when the machine does not fit the space without overlaps. */
-export function layoutCompact(
+export function layoutChart(
   chart: StateChart,
   available: AvailableSpace,
-  style: CompactStyle,
+  style: ChartStyle,
   measure: Measure,
 ): ChartLayout | null {
   const machine = machineOf(chart, style, measure);
-  if (machine.arrows.length > MAX_ARROWS) return null;
+  if (machine.arrows.length > limitsOf(available).maxArrows) return null;
   const space = { width: available.width, height: available.height - 2 * MARGIN_PX };
   let best: ChartLayout | null = null;
   let lowest = Infinity;
   for (const { cells, cost } of proposals(machine, space, style.cardHeight)) {
     if (cost >= lowest) continue;
     const cards = cardsAt(machine, cells, space, style.cardHeight);
-    const found = routeArrows(machine.arrows, cards, space, lowest - cost);
+    const found = routeArrows(machine.arrows, cards, space, lowest - cost, limitsOf(space).retries);
     if (!found) continue;
     lowest = cost + found.cost;
     const parts = found.routed.map(({ arrow, path, form, label, align }) => ({
@@ -146,7 +171,6 @@ export function layoutCompact(
       form,
       label,
       align,
-      sourceRoutes: [],
     }));
     const { y, h } = boundsOf([
       ...cards.values(),
@@ -155,10 +179,11 @@ export function layoutCompact(
     best = {
       view: { x: 0, y: y - MARGIN_PX, w: space.width, h: h + 2 * MARGIN_PX },
       cards: [...cards].map(([id, box]) => ({ id, box })),
-      start: null,
       parts,
-      shortened: !style.hasLoops || parts.some(({ form }) => form.short),
+      shortened: !style.hasLoops,
     };
+    // A tall grid is slow to route, and the next ones are only taller.
+    if (space.height === Infinity) break;
   }
   return best;
 }

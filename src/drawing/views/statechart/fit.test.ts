@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
 import { allMachines } from '../../../patterns/machine/testing/all-machines';
 import type { StateChart } from '../../../protocol/messages';
-import { widthOf } from '../../../drawing/text/text-width';
+import type { Point } from '../../geometry';
+import { widthOf } from '../../text/text-width';
 import { edgeKey } from './arrows';
 import { filterChart } from './filter-chart';
 import { excerptsOf, fitStrip, fitView, STRIP_HEIGHT_PX, VIEW_WIDTH_PX } from './fit';
-import { boundsOf, isInside, overlapArea, type Box } from './geometry';
+import { boundsOf, overlapArea, type Box } from './geometry';
 import type { Measure } from './labels';
 import type { ChartLayout } from './layout';
 
@@ -20,8 +21,12 @@ function chartOf(id: string, options: string[] = []): StateChart {
   return filterChart(chart, options);
 }
 
+function isInside({ x, y }: Point, box: Box, margin: number): boolean {
+  return x > box.x - margin && x < box.x + box.w + margin && y > box.y - margin && y < box.y + box.h + margin;
+}
+
 /** All that is wrong with a drawing of the chart. */
-function faultsOf(chart: StateChart, { view, cards, parts }: ChartLayout): string[] {
+function faultsOf(chart: StateChart, { view, cards, parts, shortened }: ChartLayout): string[] {
   const boxes = [
     ...cards.map(({ id, box }) => ({ name: id, box })),
     ...parts.map(({ from, to, label }) => ({ name: `label ${from}>${to}`, box: label })),
@@ -51,7 +56,7 @@ function faultsOf(chart: StateChart, { view, cards, parts }: ChartLayout): strin
   }
   const labelled = parts.flatMap(({ form }) => form.rows.flatMap(({ keys }) => keys));
   for (const edge of chart.edges)
-    if (edge.from !== edge.to && !labelled.includes(edgeKey(edge)))
+    if ((edge.from !== edge.to || !shortened) && !labelled.includes(edgeKey(edge)))
       faults.push(`${edgeKey(edge)} has no label`);
   if (cards.length !== chart.modes.length) faults.push('a state is missing');
   return faults;
@@ -108,4 +113,45 @@ describe('the view', () => {
       expect(faultsOf(chart, layout)).toEqual([]);
     },
   );
+
+  const charts = allMachines
+    .filter(({ chart }) => isLong || chart.id === 'raft-role')
+    .flatMap(({ chart }) => [filterChart(chart, []), chart]);
+  const widths = isLong ? Object.values(VIEW_WIDTH_PX) : [VIEW_WIDTH_PX.phone];
+
+  it.each(charts.flatMap((chart) => widths.map((width) => ({ chart, width }))))(
+    'draws $chart.id with $chart.edges.length edges cleanly in $width px',
+    ({ chart, width }) => {
+      const layout = fitView(chart, width, chart.id === 'saga', measure);
+      expect(faultsOf(chart, layout)).toEqual([]);
+      // Only the participant of three-phase commit has ten states.
+      expect(layout.view.w / width).toBeLessThanOrEqual(chart.modes.length < 10 ? 1.2 : 1.5);
+    },
+  );
+
+  it.each(isLong ? [1, 2, 3, 5, 6, 7, 8, 10] : [1, 3])(
+    'draws a ring of %i states without descriptions cleanly, and the same again',
+    (count) => {
+      const ids = Array.from({ length: count }, (_, i) => `mode${i}`);
+      const edges = ids.flatMap((from, i) => [
+        { from, event: 'next', guard: 'isReady', to: ids[(i + 1) % count] },
+        { from, event: 'back', guard: '', to: ids[(i + count - 1) % count] },
+        { from, event: 'again', guard: '', to: from },
+      ]);
+      const chart = {
+        id: 'ring',
+        initial: ids[0],
+        modes: ids.map((id) => ({ id, title: id, help: '' })),
+        edges,
+      };
+      const layout = fitView(chart, 700, false, measure);
+      expect(faultsOf(chart, layout)).toEqual([]);
+      expect(fitView(chart, 700, false, measure)).toEqual(layout);
+    },
+  );
+
+  it('draws a machine without edges', () => {
+    const chart = { ...chartOf('lease'), edges: [] };
+    expect(faultsOf(chart, fitView(chart, VIEW_WIDTH_PX.phone, false, measure))).toEqual([]);
+  });
 });

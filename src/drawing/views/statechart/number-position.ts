@@ -1,5 +1,6 @@
 /** Places the number of a trail's transition on its arrow. */
-import { boxAround, distance, overlapArea, type Point, type Route } from './geometry';
+import type { Point } from '../../geometry';
+import { boxAround, distance, overlapArea, type Route } from './geometry';
 import type { ChartLayout, DrawnArrow } from './layout';
 
 export const NUMBER_RADIUS_PX = 7;

@@ -1,9 +1,9 @@
 /** Finds the edges that a machine's last event highlights, and describes that event and edges in words. Pure. */
 import type { ChartEdge, MachineView, StateChange, StateChart } from '../../../protocol/messages';
 import { spell } from '../../../scenario/text/wording';
-import { formatMoment } from '../../../drawing/text/format';
+import { formatMoment } from '../../text/format';
 import { edgeKey } from './arrows';
-import { triggerText } from './labels';
+import { edgeText } from './labels';
 
 /** The highlighted edges. */
 export interface EdgeHighlights {
@@ -84,5 +84,5 @@ export function describeEdge(chart: StateChart, edge: ChartEdge): string {
   const { from, to, says } = edge;
   const where = from === to ? `stays ${stateLabel(chart, to)}` : `to ${stateLabel(chart, to)}`;
   if (says !== undefined) return `${says}: ${where}`;
-  return `${triggerText(edge)} ${where}`;
+  return `${edgeText(edge)} ${where}`;
 }

@@ -3,14 +3,12 @@ import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
 import { edgeKey, arrowsOf } from './arrows';
 
-const words = ({ kind, from, to, edges }: ReturnType<typeof arrowsOf>['parts'][number]): string =>
+const words = ({ kind, from, to, edges }: ReturnType<typeof arrowsOf>[number]): string =>
   `${kind} ${from}>${to}: ${edges.map(({ event, guard }) => (guard === '' ? event : `${event}[${guard}]`)).join(' ')}`;
 
 describe('partsOf', () => {
   it('gathers the edges of the breaker: what leads from anywhere once, pairs in bundles, loops apart', () => {
-    const { main, apart, parts } = arrowsOf(breakerChart);
-    expect(main).toEqual(['closed', 'open', 'halfOpen']);
-    expect(apart).toEqual(['forcedOpen', 'disabled']);
+    const parts = arrowsOf(breakerChart);
     expect(parts.map(words)).toEqual([
       'loop closed>closed: callEnds[tooFewCalls]',
       'bundle closed>open: callEnds[tooManyFailures] callEnds[tooManySlowCalls]',
@@ -24,14 +22,8 @@ describe('partsOf', () => {
     ]);
   });
 
-  it('sets the mode apart that a server enters only by draining', () => {
-    const { main, apart } = arrowsOf(healthChart);
-    expect(main).toEqual(['healthy', 'unhealthy', 'ejected', 'warming']);
-    expect(apart).toEqual(['draining']);
-  });
-
   it.each([breakerChart, healthChart])('keeps every edge of $id exactly once', (chart) => {
-    const drawn = arrowsOf(chart).parts.flatMap(({ edges }) => edges.map(edgeKey));
+    const drawn = arrowsOf(chart).flatMap(({ edges }) => edges.map(edgeKey));
     expect(drawn.toSorted()).toEqual(chart.edges.map(edgeKey).toSorted());
   });
 
@@ -39,7 +31,7 @@ describe('partsOf', () => {
     const modes = ['a', 'b', 'c', 'd'].map((id) => ({ id, title: id, help: '' }));
     const guarded = ['b', 'c', 'd'].map((from) => ({ from, event: 'go', guard: 'may', to: 'a' }));
     const partly = ['b', 'c'].map((from) => ({ from, event: 'halt', guard: '', to: 'a' }));
-    const { parts } = arrowsOf({ id: 'x', initial: 'a', modes, edges: [...guarded, ...partly] });
+    const parts = arrowsOf({ id: 'x', initial: 'a', modes, edges: [...guarded, ...partly] });
     expect(parts.filter(({ kind }) => kind === 'anywhere')).toEqual([]);
   });
 });

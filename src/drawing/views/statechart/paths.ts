@@ -1,6 +1,7 @@
 /** The paths of horizontal and vertical segments that an arrow can take between two cards. */
-import type { ChartArrow } from '../arrows';
-import { boundsOf, centreOf, distance, type Box, type Point, type Route } from '../geometry';
+import type { Point } from '../../geometry';
+import type { ChartArrow } from './arrows';
+import { boundsOf, centreOf, distance, type Box, type Route } from './geometry';
 import { itemAt } from './item-at';
 
 export interface Path {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { everyNth } from '../../../labs/testing/sample';
 import { allMachines } from '../../../patterns/machine/testing/all-machines';
-import { widthOf } from '../../../drawing/text/text-width';
+import { widthOf } from '../../text/text-width';
 import { filterChart } from './filter-chart';
 import { fitStrip, fitView, VIEW_WIDTH_PX } from './fit';
 import { boxAround, overlapArea } from './geometry';

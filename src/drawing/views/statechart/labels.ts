@@ -28,8 +28,6 @@ export interface LabelForm {
   rows: readonly LabelRow[];
   w: number;
   h: number;
-  /** The form without guards. */
-  short: boolean;
 }
 
 export const LABEL_PX = 12;
@@ -38,38 +36,22 @@ export const ROW_PX = 15;
 export const MARK_PX = 13;
 export const PAD_PX = 3;
 
-/** Wider text wraps to two rows. Otherwise only a corner of the label would be near a slanting arrow. */
-const WIDE_PX = 124;
+/** In a narrow form, wider text wraps to two rows. */
 const NARROW_PX = 90;
 const INDENT_PX = 8;
 
 const FROM_ANYWHERE = 'from any state';
-const GUARD_LEFT_OUT = ' […]';
 
-/** All forms of an arrow's label, the widest first. */
-export function labelForms(arrow: ChartArrow, measure: Measure): LabelForm[] {
-  const width: WidthOf = (text) => Math.ceil(measure(text, LABEL_PX));
-  const hasDescriptions = arrow.edges.every(({ says }) => says !== undefined);
-  const forms = hasDescriptions
-    ? [descriptionRows(arrow, width, WIDE_PX), descriptionRows(arrow, width, NARROW_PX)]
-    : [inlineGuardRows(arrow, width)];
-  if (!hasDescriptions && arrow.edges.some(({ guard }) => guard !== ''))
-    forms.push(stackedGuardRows(arrow, width), eventOnlyRows(arrow, width));
-  return forms.map((own, index) => formOf([...captionOf(arrow, width), ...own], index === 2));
-}
-
-function formOf(rows: readonly LabelRow[], short: boolean): LabelForm {
+function formOf(rows: readonly LabelRow[]): LabelForm {
   return {
     rows,
-    short,
     w: Math.max(...rows.map(({ w }) => w)) + 2 * PAD_PX,
     h: rows.filter(({ isInline }) => !isInline).length * ROW_PX + 2,
   };
 }
 
-/** The forms for a drawing of little height: first all in one line, then a line for each text, then narrower ones. */
-export function compactLabelForms(arrow: ChartArrow, measure: Measure, marksGuards: boolean): LabelForm[] {
-  if (arrow.edges.some(({ says }) => says === undefined)) return labelForms(arrow, measure);
+/** All forms of a label: first all in one line, then a line for each text, then narrower ones. */
+export function labelForms(arrow: ChartArrow, measure: Measure, marksGuards: boolean): LabelForm[] {
   const width: WidthOf = (text) => Math.ceil(measure(text, LABEL_PX));
   const rowsWithin = (px: number): LabelRow[] => [
     ...captionOf(arrow, width),
@@ -87,7 +69,7 @@ export function compactLabelForms(arrow: ChartArrow, measure: Measure, marksGuar
     const row = rowOf(joined, keys, width, indentPx, isMarked ? indentPx + width(joined) + 2 : null);
     inline.push({ ...row, caption, isInline: index > 0 });
   }
-  const forms = [inline, whole, rowsWithin(NARROW_PX), rowsWithin(0)].map((rows) => formOf(rows, false));
+  const forms = [inline, whole, rowsWithin(NARROW_PX), rowsWithin(0)].map(formOf);
   return forms.filter(({ w }, index) => w < (forms[index - 1]?.w ?? Infinity));
 }
 
@@ -106,9 +88,9 @@ function rowOf(
 
 /** Rows from the edges' descriptions (`says`). Edges with the same description share their rows. */
 function descriptionRows({ edges }: ChartArrow, width: WidthOf, maxWidthPx: number): LabelRow[] {
-  const texts = [...new Set(edges.map(({ says = '' }) => says))];
+  const texts = [...new Set(edges.map(edgeText))];
   return texts.flatMap((text) => {
-    const own = edges.filter(({ says }) => says === text);
+    const own = edges.filter((edge) => edgeText(edge) === text);
     const rows = width(text) > maxWidthPx ? splitInTwo(text, width) : [text];
     return rows.map((row, i) => {
       const indentPx = i > 0 && texts.length > 1 ? INDENT_PX : 0;
@@ -126,57 +108,12 @@ function splitInTwo(text: string, width: WidthOf): string[] {
     .reduce((best, rows) => (widest(rows) < widest(best) ? rows : best), [text]);
 }
 
-/** `event [guard]` in words, for an edge that has no description. */
-export function triggerText({ event, guard }: ChartArrow['edges'][number]): string {
-  return spell(guard === '' ? event : `${event} [${guard}]`);
-}
-
-/** Each row is `event [guard]`. */
-function inlineGuardRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
-  const rows = new Map<string, string[]>();
-  for (const edge of arrow.edges) {
-    const text = triggerText(edge);
-    rows.set(text, [...(rows.get(text) ?? []), edgeKey(edge)]);
-  }
-  return [...rows].map(([text, keys]) =>
-    rowOf(text, keys, width, 0, text.endsWith(']') ? width(text) + 2 : null),
-  );
-}
-
-/** The event is in the first row, and its guards are below it. */
-function stackedGuardRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
-  return eventsOf(arrow).flatMap(({ event, edges }) => {
-    const unguarded = edges.filter(({ guard }) => guard === '');
-    const guarded = edges.filter(({ guard }) => guard !== '');
-    return [
-      rowOf(spell(event), unguarded.map(edgeKey), width, 0, null),
-      ...guarded.map((edge) => rowOf(`[${spell(edge.guard)}]`, [edgeKey(edge)], width, MARK_PX, 0)),
-    ];
-  });
-}
-
-/** Only the event is shown, with dots in place of its guards. */
-function eventOnlyRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
-  return eventsOf(arrow).map(({ event, edges }) => {
-    const guarded = edges.some(({ guard }) => guard !== '');
-    const text = spell(event) + (guarded ? GUARD_LEFT_OUT : '');
-    return rowOf(text, edges.map(edgeKey), width, 0, guarded ? width(spell(event)) + 4 : null);
-  });
-}
-
-/** The text of a row while it shows the rejection icon, which replaces the ellipsis. */
-export function textBesideMark(text: string): string {
-  return text.endsWith(GUARD_LEFT_OUT) ? text.slice(0, -GUARD_LEFT_OUT.length) : text;
+/** The description of an edge, else `event [guard]` in words. */
+export function edgeText({ says, event, guard }: ChartArrow['edges'][number]): string {
+  return says ?? spell(guard === '' ? event : `${event} [${guard}]`);
 }
 
 function captionOf({ kind }: ChartArrow, width: WidthOf): LabelRow[] {
   if (kind !== 'anywhere') return [];
   return [{ ...rowOf(FROM_ANYWHERE, [], width, 0, null), caption: true }];
-}
-
-function eventsOf({ edges }: ChartArrow): { event: string; edges: ChartArrow['edges'] }[] {
-  return [...new Set(edges.map(({ event }) => event))].map((event) => ({
-    event,
-    edges: edges.filter((edge) => edge.event === event),
-  }));
 }

@@ -13,15 +13,6 @@ export interface ChartArrow {
   edges: readonly ChartEdge[];
 }
 
-export interface ChartArrows {
-  /** The states of the main cycle, the initial one first. */
-  main: readonly string[];
-  /** States that are reached only by arrows from anywhere, usually by an action of the user. */
-  apart: readonly string[];
-  /** The arrows to draw. */
-  parts: readonly ChartArrow[];
-}
-
 /** An arrow from anywhere must replace at least this number of edges. */
 const MIN_SOURCES = 3;
 
@@ -30,26 +21,13 @@ export function edgeKey({ from, event, guard, to }: ChartEdge): string {
   return [from, event, guard, to].join(' ');
 }
 
-/** The arrows of a chart, and its states in two groups. */
-export function arrowsOf(chart: StateChart): ChartArrows {
+export function arrowsOf(chart: StateChart): ChartArrow[] {
   const fromAnywhere = chart.edges.filter((edge) => leadsFromAnywhere(chart, edge));
   const rest = chart.edges.filter((edge) => !fromAnywhere.includes(edge));
-  const ids = chart.modes.map(({ id }) => id);
-  const apart = ids.filter(
-    (id) =>
-      id !== chart.initial &&
-      fromAnywhere.some(({ to }) => to === id) &&
-      !rest.some(({ from, to }) => to === id && from !== id),
-  );
-  const main = ids.filter((id) => id !== chart.initial && !apart.includes(id));
-  return {
-    main: ids.includes(chart.initial) ? [chart.initial, ...main] : main,
-    apart,
-    parts: [
-      ...groupEdges(rest, ({ from, to }) => ({ kind: from === to ? 'loop' : 'bundle', from, to })),
-      ...groupEdges(fromAnywhere, ({ to }) => ({ kind: 'anywhere', from: '', to })),
-    ],
-  };
+  return [
+    ...groupEdges(rest, ({ from, to }) => ({ kind: from === to ? 'loop' : 'bundle', from, to })),
+    ...groupEdges(fromAnywhere, ({ to }) => ({ kind: 'anywhere', from: '', to })),
+  ];
 }
 
 /** Tells whether the same event, without a guard, leads from every other state to this one. */

@@ -1,8 +1,7 @@
 /** Gives each arrow a path and a label among cards that stand still. Lines may cross, but nothing else overlaps. */
-import type { ChartArrow } from '../arrows';
-import type { Box } from '../geometry';
-import type { LabelForm } from '../labels';
-import type { AvailableSpace, DrawnArrow } from '../layout';
+import type { ChartArrow } from './arrows';
+import type { Box } from './geometry';
+import type { LabelForm } from './labels';
 import { itemAt } from './item-at';
 import { pathsBetween, type Path } from './paths';
 
@@ -11,7 +10,20 @@ export interface LabelledArrow {
   forms: readonly LabelForm[];
 }
 
-export interface RoutedArrow extends Pick<DrawnArrow, 'label' | 'form' | 'align'> {
+export interface AvailableSpace {
+  width: number;
+  /** `Infinity` for a drawing that may be as tall as it has to be. */
+  height: number;
+}
+
+export interface PlacedLabel {
+  label: Box;
+  /** A label that is `across` interrupts its line. */
+  align: 'start' | 'end' | 'middle' | 'across';
+  form: LabelForm;
+}
+
+export interface RoutedArrow extends PlacedLabel {
   arrow: ChartArrow;
   path: Path;
   cost: number;
@@ -39,7 +51,6 @@ const IN_THE_WAY_COST = 40;
 const CROWDING = { px: 10, cost: 90 };
 /** A label may interrupt a line that is long enough to show on both sides of it. */
 const ACROSS = { slackPx: 40, cost: 40 };
-const SHORTENED_COST = 60;
 const LINE_DISTANCE_PX = 6;
 /** Where a label stands along its segment. */
 const LABEL_SHARES = [0.5, 0.25, 0.75, 0, 1];
@@ -90,7 +101,7 @@ function pathCost(canvas: Canvas, { segments, cost }: Path, ends: readonly Box[]
 type LabelPlace = Pick<RoutedArrow, 'label' | 'align' | 'cost'>;
 
 /** The places of a label on both sides of a segment. */
-function placesBeside(segment: Box, { w, h }: LabelForm): LabelPlace[] {
+function placesBeside(segment: Box, { w, h }: LabelForm, space: AvailableSpace): LabelPlace[] {
   const isLevel = segment.h === 0;
   const slack = isLevel ? segment.w - w - 8 : segment.h - h;
   const places: LabelPlace[] = [];
@@ -109,17 +120,21 @@ function placesBeside(segment: Box, { w, h }: LabelForm): LabelPlace[] {
       const y = segment.y + slack * share;
       add(segment.x + 3, y, 'start', cost);
       add(segment.x - w - 3, y, 'end', cost + 1);
+      if (space.height === Infinity && slack > ACROSS.slackPx)
+        for (const left of [w / 2, 12, w - 12])
+          add(segment.x - left, segment.y + 16 + (slack - 32) * share, 'across', cost + ACROSS.cost);
     }
   }
   return places;
 }
 
 /** The places along a path that neither a card nor the path itself takes. */
-function freePlaces(cards: readonly Box[], { segments }: Path, form: LabelForm): LabelPlace[] {
+function freePlaces({ cards, space }: Canvas, { segments }: Path, form: LabelForm): LabelPlace[] {
   const places: LabelPlace[] = [];
   for (const segment of segments)
-    for (const place of placesBeside(segment, form)) {
-      if (isNearAny(place.label, cards, 1)) continue;
+    for (const place of placesBeside(segment, form, space)) {
+      const { x, w } = place.label;
+      if (x < 0 || x + w > space.width || isNearAny(place.label, cards, 1)) continue;
       let touched = 0;
       for (const other of segments) if (isNear(place.label, other, 0)) touched++;
       if (touched <= Number(place.align === 'across')) places.push(place);
@@ -156,13 +171,9 @@ function routeArrow(canvas: Canvas, { arrow, forms, paths, ends, places }: Job) 
     const ofForms = places.get(path) ?? [];
     places.set(path, ofForms);
     for (const [index, form] of forms.entries()) {
-      const ofForm = ofPath + COST_PER_FORM * index + (form.short ? SHORTENED_COST : 0);
+      const ofForm = ofPath + COST_PER_FORM * index;
       if (best && ofForm >= best.cost) continue;
-      for (const { label, align, cost: ofPlace } of (ofForms[index] ??= freePlaces(
-        canvas.cards,
-        path,
-        form,
-      ))) {
+      for (const { label, align, cost: ofPlace } of (ofForms[index] ??= freePlaces(canvas, path, form))) {
         if (best && ofForm + ofPlace >= best.cost) continue;
         const cost = ofForm + ofPlace + labelCost(canvas, label, path);
         if (cost < (best?.cost ?? Infinity)) best = { arrow, path, form, label, align, cost };
@@ -185,17 +196,16 @@ function canvasWith(
   return { space, cards, labels, segments, wanted, top, bottom: Math.max(...all.map(({ y, h }) => y + h)) };
 }
 
-/** How often the routing begins again, with the arrow first that has found no place. */
-const RETRIES = 5;
-
 /**
  * Routes the arrows one by one, the simplest first. Null when one finds no place, or when they cost more than `limit`.
+ * @param retries how often the routing begins again, with the arrow first that has found no place
  */
 export function routeArrows(
   arrows: readonly LabelledArrow[],
   cards: ReadonlyMap<string, Box>,
   space: AvailableSpace,
   limit: number,
+  retries: number,
 ): { routed: RoutedArrow[]; cost: number } | null {
   const boxes = [...cards.values()];
   const isOneRow = boxes.every(({ y }) => y === boxes[0]?.y);
@@ -214,7 +224,7 @@ export function routeArrows(
     .sort((a, b) => a.rank - b.rank);
   const leastCost = jobs.reduce((sum, { paths }) => sum + (paths.at(0)?.cost ?? Infinity), 0);
   if (leastCost >= limit) return null;
-  for (let retry = 0; retry <= RETRIES; retry++) {
+  for (let retry = 0; retry <= retries; retry++) {
     const routed: RoutedArrow[] = [];
     let cost = 0;
     for (const job of jobs) {
