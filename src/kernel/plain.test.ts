@@ -119,7 +119,7 @@ describe('append-only log', () => {
     expect(checkpoint.items).not.toBe(log.items);
   });
 
-  it('keeps any number of branches apart, whatever they append and cut', () => {
+  it('keeps any number of branches apart, whatever they append', () => {
     const step = fc.record({
       branch: fc.nat(5),
       do: fc.constantFrom('append' as const, 'append' as const, 'fork' as const),

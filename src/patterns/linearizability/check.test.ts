@@ -4,18 +4,16 @@ import { findNonPlainData } from '../../kernel/plain';
 import {
   checkHistory,
   keyValueModel,
-  mutexModel,
-  queueModel,
   registerModel,
-  setModel,
   type KeyValueCommand,
   type Model,
-  type MutexCommand,
   type Operation,
   type RegisterCommand,
   type Result,
-  type SetCommand,
 } from '.';
+import { mutexModel, type MutexCommand } from './testing/mutex';
+import { queueModel } from './testing/queue';
+import { setModel, type SetCommand } from './testing/set';
 
 /** An operation in one line: client, call and return (null: never), command, result. */
 function op<C>(

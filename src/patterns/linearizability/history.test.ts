@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  checkHistory,
-  createHistory,
-  recordCall,
-  recordReturn,
-  registerModel,
-  type RegisterCommand,
-} from '.';
+import { checkHistory, registerModel, type RegisterCommand } from '.';
+import { createHistory, recordCall, recordReturn } from './testing/history';
 
 describe('a recorded history', () => {
   it('[LIN2] [LIN16] tells apart what one client does within one microsecond', () => {

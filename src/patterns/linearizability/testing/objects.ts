@@ -5,20 +5,17 @@
 import fc from 'fast-check';
 import {
   keyValueModel,
-  mutexModel,
-  queueModel,
   registerModel,
-  setModel,
   type KeyValueCommand,
   type Model,
-  type MutexCommand,
   type Operation,
-  type QueueCommand,
   type RegisterCommand,
   type Result,
-  type SetCommand,
   type Value,
 } from '..';
+import { mutexModel, type MutexCommand } from './mutex';
+import { queueModel, type QueueCommand } from './queue';
+import { setModel, type SetCommand } from './set';
 
 /** An object with its model, random commands, and its behaviour. */
 export interface Subject<S, C> {

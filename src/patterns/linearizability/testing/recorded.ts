@@ -1,19 +1,9 @@
 /** The histories with known verdicts of `data/`, as operations. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  createHistory,
-  recordCall,
-  recordReturn,
-  registerModel,
-  setModel,
-  type Model,
-  type Operation,
-  type RegisterCommand,
-  type Result,
-  type SetCommand,
-  type Value,
-} from '..';
+import { registerModel, type Model, type Operation, type RegisterCommand, type Result, type Value } from '..';
+import { createHistory, recordCall, recordReturn } from './history';
+import { setModel, type SetCommand } from './set';
 
 /** The fields that both files have for an operation; `value` is an argument or the result, depending on `op`. */
 type RecordedCall = {

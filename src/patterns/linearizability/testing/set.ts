@@ -1,5 +1,5 @@
-import { agrees, showValue, type Model, type NextState } from './model';
-import type { Result, Value } from './operation';
+import { agrees, showValue, type Model, type NextState } from '../model';
+import type { Result, Value } from '../operation';
 
 /**
  * Commands of a set. `add` returns whether the value was new, `remove` whether it was there, `contains` whether it is

@@ -1,5 +1,5 @@
-import { agrees, type Model, type NextState } from './model';
-import type { Result } from './operation';
+import { agrees, type Model, type NextState } from '../model';
+import type { Result } from '../operation';
 
 /**
  * Commands of a mutex. Both return true when done and false when refused: `acquire` because the mutex is held,

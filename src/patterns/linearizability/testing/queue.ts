@@ -1,5 +1,5 @@
-import { showValue, type Foresight, type Model, type NextState } from './model';
-import type { Operation, Result, Value } from './operation';
+import { showValue, type Foresight, type Model, type NextState } from '../model';
+import type { Operation, Result, Value } from '../operation';
 
 /**
  * Commands of a queue. `enqueue` returns nothing; `dequeue` returns the value at the front, or null when the queue is

@@ -1,4 +1,4 @@
-import type { Operation, Result } from './operation';
+import type { Operation, Result } from '../operation';
 
 /** An operation in a recorded history. Its instants are positions in the list of all calls and returns. */
 export type RecordedOperation<C> = Operation<C> & {
