@@ -61,18 +61,6 @@ export class EssayPlayer implements Player {
     this.run.advance(usOf(this.loaded.figure.stillSec));
   }
 
-  choose(value: number): void {
-    const { control, fromSec = 0, toSec } = this.loaded.figure;
-    if (control.is === 'button' || !control.goesOn) {
-      this.start(value);
-      return;
-    }
-    this.value = value;
-    for (const [target, setting] of Object.entries(control.options[value].knobs ?? {}))
-      this.run.session.act({ action: 'set', target, args: [setting] });
-    this.goOnFor(toSec - fromSec);
-  }
-
   press(): void {
     const { figure, lab } = this.loaded;
     const { control } = figure;

@@ -91,11 +91,9 @@ function counterMarks(run: FigureRun, width: number): Mark[] {
   });
 }
 
-function swatchMarks({ colour, isHollow, isNode }: ColourKey, at: Point): Mark[] {
+function swatchMarks({ colour, isHollow }: ColourKey, at: Point): Mark[] {
   const ink = inkOf(colour);
-  if (!isNode) return [box(around(at, 12), 2.5, isHollow ? { stroke: ink } : { fill: ink })];
-  const body = around(at, 16, 12);
-  return [box(body, 4, { fill: ink, tint: 0.12 }), box(body, 4, { stroke: ink })];
+  return [box(around(at, 12), 2.5, isHollow ? { stroke: ink } : { fill: ink })];
 }
 
 function keyMarks(entry: Survey['legend'][number], at: Point): Mark[] {
@@ -151,11 +149,11 @@ export async function drawFrame(run: FigureRun, survey: Survey, size: Width): Pr
   const lastFlow = rows.findLast((row) => row.some(({ is }) => is === 'flow'));
   for (const row of rows) {
     const height = Math.max(...row.map((part) => (isPhone ? part.phoneHeight : undefined) ?? part.height));
-    const unit = (inner - 2 * GAP * (row.length - 1)) / row.reduce((sum, { share = 1 }) => sum + share, 0);
+    const width = Math.floor((inner - 2 * GAP * (row.length - 1)) / row.length);
     const drawn: Mark[] = [];
     let x = 0;
     for (const part of row) {
-      const [width, top] = [Math.floor(unit * (part.share ?? 1)), part.title ? HEIGHTS.title : 0];
+      const top = part.title ? HEIGHTS.title : 0;
       if (part.title) drawn.push(text(part.title, { x, y: 8 }, { isBold: true, ink: 'ink', size: 14 }));
       const room = { width, height: height - top, isPhone };
       drawn.push(group(x, { x, y: top }, await drawPart(run, survey, part, room)));

@@ -24,7 +24,7 @@ async function open({ lab, figure }: FrameRequest): Promise<Player> {
 function apply(player: Player, act: Act, isStill: boolean): void {
   if (act.does === 'replay') player.start(player.value);
   else if (isStill) player.showStill(act.does === 'choose' ? act.value : 1 - player.value);
-  else if (act.does === 'choose') player.choose(act.value);
+  else if (act.does === 'choose') player.start(act.value);
   else player.press();
 }
 

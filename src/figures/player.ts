@@ -12,7 +12,6 @@ export interface Player {
   start: (value: number) => void;
   /** Goes to the still for a value of the control. */
   showStill: (value: number) => void;
-  choose: (value: number) => void;
   press: () => void;
   /** Plays for some real time, at most to the end. */
   play: (sec: number) => void;

@@ -98,7 +98,7 @@ describe.each(everyNth(essays.flat(), 3))('the figure $figure.id of $labId', ({ 
     player.start(player.initial);
     for (const value of valuesOf(figure).keys()) {
       player.play(0.9);
-      if (control.is !== 'button') player.choose(value);
+      if (control.is !== 'button') player.start(value);
       else if (value === 0 || control.undo) player.press();
     }
     player.play(60);

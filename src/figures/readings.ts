@@ -78,8 +78,7 @@ export function viewOf(run: Read): FigureView {
 /** @param fromSec the start of the figure when left out */
 export function amountOf(view: FigureView, amount: Amount, fromSec?: number): number {
   if ('read' in amount) return amount.read(view);
-  const { metric, stat, over, times = 1, lastSec } = amount;
-  const sinceSec = lastSec === undefined ? fromSec : view.nowSec - lastSec;
-  const divisor = over === undefined ? 1 : view.measure(over, stat, sinceSec);
-  return (times * view.measure(metric, stat, sinceSec)) / divisor;
+  const { metric, stat, over, times = 1 } = amount;
+  const divisor = over === undefined ? 1 : view.measure(over, stat, fromSec);
+  return (times * view.measure(metric, stat, fromSec)) / divisor;
 }

@@ -111,8 +111,7 @@ export class FigureRun {
   private pointOf(part: ChartPart, amount: Amount, index: number): number {
     const [view, stepSec] = [viewOf(this), stepUsOf(this.figure, part) / US_PER_S];
     const isCount = 'stat' in amount && (amount.stat === 'count' || amount.stat === 'rate');
-    if (!isCount || amount.over !== undefined || amount.lastSec !== undefined)
-      return amountOf(view, amount, view.nowSec - stepSec);
+    if (!isCount || amount.over !== undefined) return amountOf(view, amount, view.nowSec - stepSec);
     const totals = this.totals.get(part) ?? new Map<Amount, number>();
     const total = view.measure(amount.metric, 'count', 0);
     const count = index === 0 ? view.measure(amount.metric, 'count') : total - (totals.get(amount) ?? 0);

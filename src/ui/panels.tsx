@@ -12,7 +12,6 @@ export type Layout = Readonly<Record<string, number>>;
 
 interface GroupProps {
   orientation: 'horizontal' | 'vertical';
-  className?: string;
   /** Initial sizes, which replace those of the panels. */
   defaultLayout?: Layout;
   /** The user has moved a separator. */
@@ -20,15 +19,15 @@ interface GroupProps {
   children: ReactNode;
 }
 
-const GroupContext = createContext<Omit<GroupProps, 'className' | 'children'>>({ orientation: 'horizontal' });
+const GroupContext = createContext<Omit<GroupProps, 'children'>>({ orientation: 'horizontal' });
 
-export function Group({ orientation, className, defaultLayout, onLayoutChanged, children }: GroupProps) {
+export function Group({ orientation, defaultLayout, onLayoutChanged, children }: GroupProps) {
   const group = useMemo(
     () => ({ orientation, defaultLayout, onLayoutChanged }),
     [orientation, defaultLayout, onLayoutChanged],
   );
   return (
-    <div className={classes(styles.group, styles[orientation], className)}>
+    <div className={classes(styles.group, styles[orientation])}>
       <GroupContext value={group}>{children}</GroupContext>
     </div>
   );

@@ -10,7 +10,6 @@ export function WhyButton({
   about,
   className,
   tabIndex,
-  refusal,
 }: {
   /** The event, state or request to explain. */
   ask: WhyQuery;
@@ -18,15 +17,12 @@ export function WhyButton({
   about: string;
   className?: string;
   tabIndex?: number;
-  /** The reason why the button is disabled; null when it is enabled. */
-  refusal?: string | null;
 }) {
   return (
     <Button
       size="small"
       className={className}
       tabIndex={tabIndex}
-      refusal={refusal}
       aria-label={`Why? ${about}`}
       onClick={() => void (ask.about === 'request' ? replayRequest(ask.request) : showChain(ask))}
     >

@@ -74,10 +74,6 @@ export class StepPlayer implements Player {
     this.run.session.advance(this.take.endUs);
   }
 
-  choose(value: number): void {
-    this.start(value);
-  }
-
   press(): void {
     this.start(1 - this.value);
   }

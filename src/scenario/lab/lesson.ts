@@ -69,8 +69,6 @@ export interface LessonStepWords {
   notes?: string;
   /** When the outcome is shown and the run pauses. Default: the end of the figure's window. */
   atSec?: number;
-  /** The ids of the nodes and groups to outline, in a diagram that shows several systems. */
-  about?: readonly string[];
   /** The cards and view that this step shows, in place of the lab's `opening`. */
   picture?: Pick<Lab, 'opening'>;
   /** The labels that follow a number from the comparison run (`before`) and the shown run (`now`): `with LRU`. */

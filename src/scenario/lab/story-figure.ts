@@ -48,8 +48,6 @@ export type Amount =
       over?: string;
       /** A factor, such as 100 for per cent. */
       times?: number;
-      /** Only the last seconds count. Otherwise a counter counts from `fromSec`, and a chart over each step. */
-      lastSec?: number;
     })
   | { read: (run: FigureView) => number };
 
@@ -129,8 +127,6 @@ export type MessageStyle = { look?: Look; label?: string; colour?: Colour } | nu
 interface Sized {
   height: number;
   phoneHeight?: number;
-  /** Its weight among parts that stand side by side; 1 when left out. */
-  share?: number;
   /** A few words above it, within its height. */
   title?: string;
 }
@@ -139,7 +135,6 @@ export interface ColourKey {
   says: string;
   colour: Colour;
   isHollow?: boolean;
-  isNode?: boolean;
 }
 
 /** Nodes at given places, and the messages between them as dots. Messages of other nodes are not drawn. */
@@ -158,7 +153,7 @@ export interface FlowPart extends Sized {
   zones?: readonly { label: string; ids: readonly string[]; colour?: Colour }[];
   /** Other words for the legend, which lists the looks that occur. An empty text leaves one out. `cut` adds the mark of a cut link. */
   legend?: Readonly<Partial<Record<Look | 'cut', string>>>;
-  /** Further entries of the legend: what the colour of a cell means, or with `isNode` that of a node. */
+  /** Further entries of the legend: what the colour of a cell means. */
   colours?: readonly ColourKey[];
 }
 
@@ -202,8 +197,6 @@ export interface OptionsControl {
   options: readonly FigureOption[];
   /** The index of the option of the still; 0 when left out. */
   initial?: number;
-  /** The run goes on, and the knobs are set in it. Otherwise it starts again. All options then name the same knobs. */
-  goesOn?: boolean;
 }
 
 export interface Press {

@@ -8,7 +8,7 @@ import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { Slots } from '../../../ui/meter';
 import { Tip } from '../../../ui/tip';
-import { useLessonStepNodes, useLessonStepFault } from '../../state/lesson/step-nodes';
+import { useLessonStepFault } from '../../state/lesson/step-nodes';
 import { afterNumber } from '../../../drawing/text/format';
 import { CanExpand, toggleCard, useExpandedGroupOf } from '../detail/open-cards';
 import { OpenedDetail } from '../detail/parts';
@@ -242,14 +242,12 @@ function useHighlightClasses(id: string, members: readonly string[], isCurrentRu
   const isNextNode = useLab((state) => isCurrentRun && members.includes(state.step?.next?.node ?? ''));
   const isStepNode = useLab(({ step }) => isCurrentRun && members.includes(step?.nodes?.at(0) ?? ''));
   const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
-  const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
-  const isInLessonStep = useLessonStepNodes().some((one) => one === id || one === group);
   const isHovered = useIsHighlighted(id);
   const isPreviewed = usePreviewedTarget(({ target }) => isCurrentRun && members.includes(target ?? ''));
   return classes(
     lit === null ? isPreviewed && styles.aimed : lit ? styles.lit : styles.unlit,
     isNextNode ? styles.next : isStepNode && styles.currentStep,
-    (isHovered || isInLessonStep) && styles.mentioned,
+    isHovered && styles.mentioned,
   );
 }
 

@@ -1,16 +1,7 @@
-/** Hooks that tell the diagram which nodes the current lesson step concerns. */
-import { lessonStepsOf } from '../../../scenario/lab/lesson';
-import { NONE, useLab } from '../run/store';
+/** Tells the diagram which nodes the current lesson step concerns. */
+import { useLab } from '../run/store';
 import { faultLabelOfStep } from '../../../drawing/text/lesson-narration';
 import { currentLessonStep, lessonFor } from './store';
-
-/** Ids of the nodes and groups that the lesson step on screen is about. */
-export function useLessonStepNodes(): readonly string[] {
-  return useLab((state) => {
-    const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
-    return (lesson && staged && lessonStepsOf(lesson)[staged.index]?.words?.about) ?? NONE;
-  });
-}
 
 /**
  * The label of the current step's fault, once it has hit these nodes and no others; otherwise empty.

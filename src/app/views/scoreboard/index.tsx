@@ -5,7 +5,6 @@
 import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/view';
-import { useLessonStepNodes } from '../../state/lesson/step-nodes';
 import { NONE, useLab } from '../../state/run/store';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
@@ -50,16 +49,9 @@ function partitionCaption(stores: readonly StoreScore[]): string {
 
 function Table({ stores }: { stores: readonly StoreScore[] }) {
   const sides = [...new Set(stores.flatMap((one) => one.sides.map(({ side }) => side)))];
-  const lessonNodes = useLessonStepNodes();
   const flagsStaleReads = stores.some(({ marked }) => marked > 0);
   return (
     <table className={styles.table}>
-      <colgroup>
-        <col />
-        {stores.map(({ store }) => (
-          <col key={store} className={lessonNodes.includes(store) ? styles.lessonColumn : undefined} />
-        ))}
-      </colgroup>
       <thead>
         <tr>
           <td>{partitionCaption(stores)}</td>

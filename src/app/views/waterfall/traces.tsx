@@ -4,7 +4,6 @@ import type { Monitoring, Trace, TraceHead, TraceRow, Traces as Heads } from '..
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { useLessonStepNodes } from '../../state/lesson/step-nodes';
 import { useViewData } from '../cluster/use-view-data';
 import { Loading } from '../frame';
 import { WaterfallLegend } from './legend';
@@ -28,10 +27,7 @@ const FAILED = 'Failed';
 
 /** Lets the user go from a latency percentile to a trace of about that duration, and then to its spans. */
 export function Traces({ collector }: { collector: string }) {
-  const [userChoice, setChoice] = useState<TraceChoice | null>(null);
-  // While a lesson step is about the collector, default to a trace with an error.
-  const isLessonSubject = useLessonStepNodes().includes(collector);
-  const choice = userChoice ?? (isLessonSubject ? FAILED : 'p99');
+  const [choice, setChoice] = useState<TraceChoice>('p99');
   const [traceNumber, setTraceNumber] = useState<number | null>(null);
   const metricsStore = useViewData<Monitoring>('monitoring', null)?.[0];
   const collectorSnapshot = useViewData<Heads>('traces', null, [collector])?.[0];

@@ -17,13 +17,12 @@ export const anchorOf = (words: string): string =>
 
 interface SectionProps {
   title: string;
-  className?: string;
   children: ReactNode;
 }
 
-export function Section({ title, className, children }: SectionProps) {
+export function Section({ title, children }: SectionProps) {
   return (
-    <section id={anchorOf(title)} className={className}>
+    <section id={anchorOf(title)}>
       <h2>{title}</h2>
       {children}
     </section>
