@@ -1,7 +1,7 @@
 /** Gives each arrow a path and a label among cards that stand still. Lines may cross, but nothing else overlaps. */
 import type { ChartArrow } from './arrows';
 import type { Box } from './geometry';
-import type { LabelForm } from './labels';
+import { MARK_PX, type LabelForm } from './labels';
 import { itemAt } from './item-at';
 import { pathsBetween, type Path } from './paths';
 
@@ -121,7 +121,7 @@ function placesBeside(segment: Box, { w, h }: LabelForm, space: AvailableSpace):
       add(segment.x + 3, y, 'start', cost);
       add(segment.x - w - 3, y, 'end', cost + 1);
       if (space.height === Infinity && slack > ACROSS.slackPx)
-        for (const left of [w / 2, 12, w - 12])
+        for (const left of [w / 2, 12, w - 12 - MARK_PX])
           add(segment.x - left, segment.y + 16 + (slack - 32) * share, 'across', cost + ACROSS.cost);
     }
   }
