@@ -35,7 +35,7 @@ export class EssayPlayer implements Player {
 
   static async open(labId: string, figure: StoryFigure): Promise<EssayPlayer> {
     const loaded = await loadFigure(labId, figure);
-    return new EssayPlayer(loaded, await surveyOf(loaded));
+    return new EssayPlayer(loaded, surveyOf(loaded));
   }
 
   get progress(): number {

@@ -82,7 +82,7 @@ describe.each(all)('the figure $id of $labId', ({ labId, figure }) => {
     'keeps its size, and its texts apart and inside: %s',
     async (size) => {
       const loaded = await loadFigure(labId, figure);
-      const survey = await surveyOf(loaded);
+      const survey = surveyOf(loaded);
       const times = Array.from(
         { length: SAMPLES + 1 },
         (_, i) => fromSec + (i * (toSec - fromSec)) / SAMPLES,

@@ -31,7 +31,7 @@ export interface Survey {
   layouts: Map<string, StillLayout>;
 }
 
-export async function surveyOf(loaded: LoadedFigure): Promise<Survey> {
+export function surveyOf(loaded: LoadedFigure): Survey {
   const { figure } = loaded;
   const parts = partsOf(figure);
   const flows = parts.filter((part) => part.is === 'flow');
