@@ -9,7 +9,7 @@ import { inspectNode } from '../../../run/cards/inspecting';
 import { breaksOf } from '../../../scenario/lab/first-break';
 import { overlapArea } from './geometry';
 import { takenEdge } from './last-change';
-import { layoutChart } from './layout';
+import { fitView } from './fit';
 import { filterChart, usedOptions } from './filter-chart';
 
 const PROTOCOLS = ['circuit-breaker', 'paxos', 'pbft', 'raft', 'saga', 'two-phase-commit', 'zab'];
@@ -76,13 +76,11 @@ describe.each(labs)('in $id', ({ lab }) => {
 
   it('no labels touch, beside the picture or alone', () => {
     for (const chart of charts) {
-      for (const room of [
-        { width: 560, height: 320 },
-        { width: 760, height: 400 },
-      ]) {
-        const { parts, cards } = layoutChart(
+      for (const width of [560, 760]) {
+        const { parts, cards } = fitView(
           filterChart(chart, options),
-          room,
+          width,
+          false,
           (text, px) => text.length * px * 0.54,
         );
         const boxes = [...parts.map(({ label }) => label), ...cards.map(({ box }) => box)];
