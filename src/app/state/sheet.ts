@@ -55,3 +55,9 @@ function showAllCharts(): void {
 export function showCanvas(): void {
   useSheet.setState({ open: null });
 }
+
+/** Closes a panel at the side, or the additional charts. */
+export function closePanel(id: SheetId): void {
+  if (id === 'charts') setMoreCharts(false);
+  else if (id !== 'labs') closeTool(id);
+}

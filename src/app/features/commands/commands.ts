@@ -9,14 +9,7 @@ import { armTool, disarmTool, useFaultTool } from '../../state/actions/fault-too
 import { formatSpeed } from '../../../drawing/text/format';
 import { guideCommands } from '../guide/guide-commands';
 import { openCardCommand } from '../../diagram/detail/command';
-import {
-  allowSingleKeys,
-  closeTool,
-  currentTheme,
-  setMoreCharts,
-  toggleTheme,
-  usePrefs,
-} from '../../state/storage/prefs';
+import { allowSingleKeys, currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';
 import { restartWithKnobs } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { spikeAction, spikedClients, useSpike } from '../../state/actions/spike';
@@ -30,7 +23,7 @@ import { editCopy } from '../open-system/edit-copy';
 import { present, presentCommands } from '../talk/present-action';
 import { shareCommands } from '../share/actions';
 import { talkCommands } from '../talk/actions';
-import { showCanvas, showPanel, type SheetId } from '../../state/sheet';
+import { closePanel, showCanvas, showPanel, type SheetId } from '../../state/sheet';
 import { nextSpeed, SPEEDS } from '../timeline/speed';
 import type { ActionGroup, Command } from '../../state/actions/action';
 import {
@@ -354,8 +347,7 @@ function pageCommands(state: LabState): Command[] {
       .filter(([id]) => (id === 'charts' ? moreCharts : id !== 'labs' && tools.includes(id)))
       .map(([id, title]) =>
         make(`hide ${id}`, `Close ${title}`, () => {
-          if (id === 'charts') setMoreCharts(false);
-          else if (id !== 'labs') closeTool(id);
+          closePanel(id);
         }),
       ),
     make('fit', 'Fit to screen', requestFit, { keywords: ['fit view', 'zoom'] }),
