@@ -59,17 +59,14 @@ async function followAfterAction(): Promise<void> {
   await controller.tryRequest('stop', {});
   if (useWhy.getState().replay !== before) return;
   const position = controller.frames.latest?.position;
-  const wasOver =
-    before.request?.fate !== 'open' && usePlayer.getState().index === before.captions.length - 1;
-  if (!replay || !position || wasOver) {
+  if (!replay?.result || !position) {
     endReplay();
-    controller.play();
     return;
   }
   cancelReturnToOrigin();
   showAt({ ...replay, question: before.question }, position);
   select(null);
-  if (usePlayer.getState().index < replay.captions.length - 1) setPlaying(true);
+  if (usePlayer.getState().index < replay.result.caption) setPlaying(true);
 }
 
 function newestInput({ log }: LabState): string | undefined {
