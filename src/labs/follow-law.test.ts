@@ -39,8 +39,8 @@ function plays(session: Session) {
       .tuple(fc.integer({ min: 1_700, max: 2_150 }), fc.integer({ min: 50, max: 3_000 }), fault)
       .map(([ms, lastsMs, words]) => `${ms}ms..${ms + lastsMs}ms ${words.join(' ')}`);
     const request = fc.record({
-      operation: any(choices?.operations.slice(0, 2)),
-      server: any(choices?.servers),
+      operation: any(choices?.operations),
+      server: any(choices?.servers.filter((server) => others.includes(server))),
     });
     return fc.record({
       id: fc.constant(id),
@@ -124,7 +124,12 @@ describe('a sent request under random faults', () => {
     'is followed truly in $id',
     ({ lab }) => {
       for (const { id, request, faults } of plays(sessionOf(lab)))
-        checkPlay(lab, [...faults, `${SENT_US}us do ${id} ${SEND_REQUEST} ${formatSentRequest(request)}`]);
+        checkPlay(lab, [
+          ...faults,
+          // Only an earlier payment can be repeated.
+          ...(request.operation === 'repeat' ? [`1s do ${id} ${SEND_REQUEST}`] : []),
+          `${SENT_US}us do ${id} ${SEND_REQUEST} ${formatSentRequest(request)}`,
+        ]);
     },
   );
 });

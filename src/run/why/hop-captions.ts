@@ -132,7 +132,9 @@ function describeStart({ model, request }: FollowedRequest, { node, calls }: Hop
   if (!first) return { label: 'sent', says: `${who} a request.` };
   const { kind, params } = model.nodes[model.nodeIndex.get(node) ?? 0];
   const { key } = (first.body ?? {}) as { key?: unknown };
-  const hasKey = typeof key === 'number' && kind.actions?.request?.choices?.(params, model).keys;
+  const hasKey =
+    typeof key === 'number' &&
+    Object.values(kind.actions ?? {}).some(({ choices }) => choices?.(params, model).keys);
   const what = `${withArticle(nameOf(model, first))}${hasKey ? ` of key ${key}` : ''}`;
   return { label: 'sent', says: `${who} ${what} to ${receiversOf(calls)}.` };
 }

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { nodeStyle } from '../../drawing/node-look';
 
 /** The minimum contrasts of WCAG 2.2, rules 1.4.3 and 1.4.11, for text and for shapes with a meaning. */
 const WORDS = 4.5;
@@ -74,6 +75,16 @@ interface Written {
   grounds: string[];
 }
 
+/** A style sheet twice: as for a healthy node, and as for one that is down. */
+function withNodeLooks(css: string): string {
+  const variable = /var\((--node-\w+)(?:, ([^;]+))?\)/g;
+  return [nodeStyle(), nodeStyle('down')]
+    .map((style) =>
+      css.replace(variable, (_, name: string, fallback?: string) => style[name] ?? fallback ?? ''),
+    )
+    .join('');
+}
+
 /** Every style rule of the page that sets both a text colour and a background. */
 function written(): Written[] {
   const app = join(import.meta.dirname, '../../app');
@@ -81,7 +92,7 @@ function written(): Written[] {
   return files
     .filter((file) => file.endsWith('.css'))
     .flatMap((file) =>
-      [...readFileSync(join(app, file), 'utf8').matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(
+      [...withNodeLooks(readFileSync(join(app, file), 'utf8')).matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(
         ([, selector, rule]) => {
           const ink = /(?:^|[;\s])color:\s*var\(--([\w-]+)\)/.exec(rule)?.[1];
           const ground = /(?:^|[;\s])background(?:-color)?:([^;]+)/.exec(rule)?.[1] ?? '';
@@ -139,7 +150,7 @@ describe.each([
 
   it('can be read wherever a rule chooses ink and ground', () => {
     const rules = written();
-    expect(rules.length).toBeGreaterThan(30);
+    expect(rules.length).toBeGreaterThan(60);
     const chosen = (name: string) => ALIASES[name] ?? [name];
     const inked = rules.flatMap((rule) => chosen(rule.ink).map((ink) => ({ ...rule, ink })));
     const weak = inked.flatMap(({ where, ink, grounds }) =>
