@@ -27,7 +27,7 @@ async function walk(
     await expect(page.getByRole('progressbar')).toBeVisible();
     await expect(page.locator('.outage-position b')).not.toHaveText('Healthy');
     await press();
-    await expect(page.getByText(`${stop} of 5`)).toBeVisible();
+    await expect(page.getByText(new RegExp(`${stop} of 5(?! failed)`))).toBeVisible();
   }
 }
 

@@ -85,7 +85,10 @@ test('filters, zoom and following @slow', async ({ page }) => {
   await page.mouse.down();
   await page.mouse.move(box.x + 150, box.y + 260, { steps: 5 });
   await page.mouse.up();
-  await expect(page.getByRole('button', { name: 'Follow' })).toHaveAttribute('aria-pressed', 'false');
+  await expect(page.getByRole('button', { name: 'Follow', exact: true })).toHaveAttribute(
+    'aria-pressed',
+    'false',
+  );
 });
 
 test('why of a lost request leads to the crash, lit everywhere, and Esc leaves it', async ({ page }) => {

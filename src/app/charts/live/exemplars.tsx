@@ -7,8 +7,8 @@ import { formatTime, type Range } from '../../../drawing/charts/time-axis';
 import styles from './charts.module.css';
 import { followExemplar } from './follow-exemplar';
 
-/** In a narrower plot the button would cover the labels of the time axis, so it stands above them. */
-const MIN_AXIS_PX = 215;
+/** The width of the time axis that has room for each label. On a narrower one, the button stands above it. */
+const MIN_AXIS_PX = { full: 215, short: 175 };
 
 interface DiamondProps {
   exemplar: Exemplar;
@@ -34,17 +34,19 @@ export function FollowButton({
   plot: Box;
 }): ReactNode {
   const which = exemplar.exemplar === 'failed' ? 'a failed' : 'the slowest';
+  const shortLabel = exemplar.exemplar === 'failed' ? 'Failed request' : 'Follow slowest';
   return (
     <button
       type="button"
       className={styles.follow}
       style={{ left: plot.x + plot.width / 2 }}
       data-scrolled-out={exemplar.toUs <= row.frame.range.fromUs}
-      data-raised={plot.width < MIN_AXIS_PX}
+      data-raised={plot.width < MIN_AXIS_PX.short}
+      aria-label={followLabel(exemplar)}
       title={`Replays ${which} request of ${exemplar.fromUs / 1e6}–${formatTime(exemplar.toUs)}, and shows where it spent its time`}
       onClick={() => void followExemplar(row, exemplar)}
     >
-      {followLabel(exemplar)}
+      {plot.width < MIN_AXIS_PX.full ? shortLabel : followLabel(exemplar)}
     </button>
   );
 }
