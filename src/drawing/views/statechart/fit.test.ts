@@ -114,10 +114,8 @@ describe('the view', () => {
     },
   );
 
-  const charts = allMachines
-    .filter(({ chart }) => isLong || chart.id === 'raft-role')
-    .flatMap(({ chart }) => [filterChart(chart, []), chart]);
-  const widths = isLong ? Object.values(VIEW_WIDTH_PX) : [VIEW_WIDTH_PX.phone];
+  const charts = allMachines.flatMap(({ chart }) => [filterChart(chart, []), chart]);
+  const widths = Object.values(VIEW_WIDTH_PX);
 
   it.each(charts.flatMap((chart) => widths.map((width) => ({ chart, width }))))(
     'draws $chart.id with $chart.edges.length edges cleanly in $width px',
@@ -129,7 +127,7 @@ describe('the view', () => {
     },
   );
 
-  it.each(isLong ? [1, 2, 3, 5, 6, 7, 8, 10] : [1, 3])(
+  it.each([1, 2, 3, 5, 6, 7, 8, 10])(
     'draws a ring of %i states without descriptions cleanly, and the same again',
     (count) => {
       const ids = Array.from({ length: count }, (_, i) => `mode${i}`);
