@@ -141,7 +141,7 @@ test('a link in a narrow post crashes whoever leads, also before its frame is re
 });
 
 function deckOfDocs(baseURL: string): string {
-  const docs = readFileSync(join(ROOT, 'docs', 'embedding.md'), 'utf8').split('## reveal.js')[1];
+  const docs = readFileSync(join(ROOT, 'docs', 'how-to/embed-a-lab.md'), 'utf8').split('## reveal.js')[1];
   const [slide, script] = [...docs.matchAll(/```html\n(.*?)```/gs)].map(([, code]) =>
     code.replaceAll('https://example.org/faultline', baseURL),
   );

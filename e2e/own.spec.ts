@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { command, drop, expect, goTo, node, openAt, test, workbench } from './support';
 
-const manual = readFileSync(new URL('../docs/systems.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../docs/reference/system-files.md', import.meta.url), 'utf8');
 const shop = /```json\n(.*?)```/s.exec(manual)?.[1] ?? '';
 
 const title = (page: Page) => page.getByRole('heading', { level: 1 }).getByRole('button');

@@ -27,7 +27,7 @@ function taskText({ number, id, title, task, paper, messages, hints }: Exercise,
     ...messages.map(({ ask, answer, note = '' }) => `  ${ask} → ${answer}  ${note}`.trimEnd()),
     '',
     ...(withHints ? hints.map((hint, i) => `Hint ${i + 1}: ${hint}`) : ['--hints adds two hints.']),
-    `The API is in ${isPackage ? 'node_modules/faultline/' : ''}docs/node-api.md. To begin:`,
+    `The API is in ${isPackage ? 'node_modules/faultline/' : ''}docs/reference/node-api.md. To begin:`,
     `  ${COMMAND} exercises ${id} --starter > ${id}.js`,
     `  ${COMMAND} test ${id} ${id}.js\n`,
   ].join('\n');

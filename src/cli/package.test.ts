@@ -49,7 +49,7 @@ function tryIn(folder: string): { packages: string[]; run: unknown } {
 
 /** Checks the types of the example in the documents, and runs it. Its comments say what it prints. */
 function tryExampleIn(folder: string): void {
-  const page = readFileSync(join(ROOT, 'docs', 'library.md'), 'utf8');
+  const page = readFileSync(join(ROOT, 'docs', 'reference/library.md'), 'utf8');
   const example = /```ts\n(.*?)```/s.exec(page)?.[1] ?? '';
   writeFileSync(join(folder, 'example.mts'), example);
   // A thread that is left running would keep the process alive.
@@ -79,7 +79,7 @@ function tryExampleIn(folder: string): void {
 
 /** Runs the files of the example of `simulate` in Vitest: as they are, and without the disk. */
 function trySimulateIn(folder: string): void {
-  const page = readFileSync(join(ROOT, 'docs', 'library.md'), 'utf8');
+  const page = readFileSync(join(ROOT, 'docs', 'reference/library.md'), 'utf8');
   const files = [...page.matchAll(/```ts\n(\/\/ (\S+)\n.*?)```/gs)];
   for (const [, text, name] of files) writeFileSync(join(folder, name), text);
   symlinkSync(join(ROOT, 'node_modules', 'vitest'), join(folder, 'node_modules', 'vitest'), 'junction');

@@ -1,5 +1,5 @@
 /**
- * The labs beside real programs: the lab's side of the first table of `docs/truths.md`. A lab's median must lie in the
+ * The labs beside real programs: the lab's side of the first table of `docs/reference/accuracy.md`. A lab's median must lie in the
  * range that the program gave, unless a test says otherwise. With `FAULTLINE_LONG=1` there are 200 seeds, and the figures are printed.
  */
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-/** Own systems beside RabbitMQ, Redis Sentinel and a shop: Faultline's side of their table in `docs/truths.md`. */
+/** Own systems beside RabbitMQ, Redis Sentinel and a shop: Faultline's side of their table in `docs/reference/accuracy.md`. */
 import { describe, expect, it } from 'vitest';
 import { makeReport } from '../report/shared/report';
 import { inThreadRunner, planOf, resultOf } from '../report/testing/breaking';

@@ -14,7 +14,7 @@ const FOLDER = join(import.meta.dirname, '../../docs/systems');
 const files = readdirSync(FOLDER);
 
 it('there are ten, and the manual names each', () => {
-  const manual = readFileSync(join(FOLDER, '../systems.md'), 'utf8');
+  const manual = readFileSync(join(FOLDER, '../reference/system-files.md'), 'utf8');
   expect(files.filter((name) => manual.includes(`(systems/${name})`))).toHaveLength(10);
 });
 

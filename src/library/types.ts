@@ -57,7 +57,7 @@ export interface ScenarioNode {
   zone?: string | readonly string[];
   /** Further zones of its group, which the builder fills when the count grows. It changes no run. */
   spareZones?: readonly string[];
-  /** Of a service, by callee and by name: see `docs/services.md`. */
+  /** Of a service, by callee and by name: see `docs/reference/service-calls.md`. */
   callSettings?: Readonly<Record<string, object | undefined>>;
   routing?: Readonly<Record<string, object | undefined>>;
   operations?: Readonly<Record<string, readonly object[] | undefined>>;

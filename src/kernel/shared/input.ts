@@ -41,7 +41,7 @@ const HEAL = ['heal'] as const;
 const NODE_FAULT = { target: 'node', lasts: true, closedBy: HEAL } as const;
 const LINK_FAULT = { target: 'link', lasts: true, closedBy: ['restore', ...HEAL] } as const;
 
-/** Every action an input can have. To add one, see `docs/adding-a-fault.md`. */
+/** Every action an input can have. To add one, see `docs/internals/adding-a-fault.md`. */
 export const ACTIONS = {
   crash: { target: 'node', lasts: true, closedBy: ['restart', ...HEAL], title: 'Crash' },
   kill: { target: 'node', lasts: true, closedBy: ['restart', ...HEAL], title: 'Kill the process' },

@@ -100,7 +100,7 @@ function section({ kind, summary, labs }: Described): string[] {
 
 const INTRO = [
   '## Kinds and parameters',
-  'Each node of a [scenario](../formats.md) has a `kind`, and may set the parameters of that kind in `params`. The page shows parameters as settings. An action is given as an input: `5s do <node> <action>`. [How parts work together](../parts.md) says which kinds fit together.',
+  'Each node of a [scenario](file-formats.md) has a `kind`, and may set the parameters of that kind in `params`. The page shows parameters as settings. An action is given as an input: `5s do <node> <action>`. [How parts work together](components.md) says which kinds fit together.',
 ];
 
 const MADE = 'This page is made from the code.';

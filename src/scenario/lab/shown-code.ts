@@ -1,4 +1,4 @@
-/** The functions that the Code panel shows, as the build describes them. `docs/showing-code.md` says how to add one. */
+/** The functions that the Code panel shows, as the build describes them. `docs/internals/code-panel.md` says how to add one. */
 import type { CodeLine } from './story';
 
 /** A range of a shown function's text that reports when it runs. Offsets count from the start of that text. */

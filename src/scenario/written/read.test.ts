@@ -11,7 +11,7 @@ import { readWithKinds } from './file';
 import { scenarioSchema } from './json-schema';
 import { readScenario } from './read';
 
-const docs = readFileSync('docs/systems.md', 'utf8');
+const docs = readFileSync('docs/reference/system-files.md', 'utf8');
 const shop = /```json\n(.*?)```/s.exec(docs)?.[1] ?? '';
 const clients = { id: 'clients', kind: 'traffic-source', params: { to: 'api' } };
 const api = { id: 'api', kind: 'service', count: 2 };

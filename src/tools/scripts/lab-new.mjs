@@ -43,6 +43,6 @@ try {
   throw error;
 }
 
-console.log(`Created src/labs/${id}. Start with its lab.ts; docs/adding-a-lab.md explains each file.
+console.log(`Created src/labs/${id}. Start with its lab.ts; docs/internals/adding-a-lab.md explains each file.
   See it:    npm run dev, and open #/${id}
   Check it:  npm run lab:check ${id}`);

@@ -1,5 +1,5 @@
 /**
- * Runs the commands of the workflow in `docs/hosting.md`. The long test does so in a clone. Otherwise nothing is
+ * Runs the commands of the workflow in `docs/how-to/host-the-site.md`. The long test does so in a clone. Otherwise nothing is
  * fetched: `npm ci` only checks the lockfile, and the checkout is built into another folder.
  * @module-tag slow
  */
@@ -18,7 +18,7 @@ const isLong = process.env.FAULTLINE_LONG !== undefined;
 
 it('the workflow for GitHub Pages builds the site for its address', { timeout: 900_000 }, () => {
   const workflow =
-    /```yaml\n(.*?)```/s.exec(readFileSync(join(ROOT, 'docs', 'hosting.md'), 'utf8'))?.[1] ?? '';
+    /```yaml\n(.*?)```/s.exec(readFileSync(join(ROOT, 'docs', 'how-to/host-the-site.md'), 'utf8'))?.[1] ?? '';
   const [install, build, ...others] = Array.from(workflow.matchAll(/- run: (.*)/g), ([, command]) => command);
   const [, uploaded = ''] = /path: (.*)/.exec(workflow) ?? [];
   const address = /SITE_URL: (.*)/

@@ -1,4 +1,4 @@
-/** The `postMessage` protocol between an embedded lab and its host page. `docs/embedding.md` describes it. */
+/** The `postMessage` protocol between an embedded lab and its host page. `docs/how-to/embed-a-lab.md` describes it. */
 import { US_PER_S } from '../../../kernel/shared/time';
 import { MOMENT_LIMITS } from '../../../scenario/formats/links/moment';
 import { awaitsCause } from '../../features/guide/on-call';

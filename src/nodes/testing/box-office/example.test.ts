@@ -1,4 +1,4 @@
-/** The kind and the invariant of `docs/adding-a-kind.md`. They show what the traits give to a kind that says little. */
+/** The kind and the invariant of `docs/internals/adding-a-kind.md`. They show what the traits give to a kind that says little. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -17,7 +17,7 @@ import { kind } from './example';
 import { invariant } from './never-oversold';
 
 const read = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
-const page = read('../../../../docs/adding-a-kind.md');
+const page = read('../../../../docs/internals/adding-a-kind.md');
 const scenario = JSON.parse(/```json\n([^`]+)```/.exec(page)?.[1] ?? '') as Scenario;
 const catalogue: Catalogue = {
   kind: (name) => (name === kind.kind ? kind : builtIn.kind(name)),
