@@ -15,7 +15,7 @@ const files = readdirSync(FOLDER);
 
 it('there are ten, and the manual names each', () => {
   const manual = readFileSync(join(FOLDER, '../reference/system-files.md'), 'utf8');
-  expect(files.filter((name) => manual.includes(`(systems/${name})`))).toHaveLength(10);
+  expect(files.filter((name) => manual.includes(`(../systems/${name})`))).toHaveLength(10);
 });
 
 it.each(files)('%s answers its clients, with every part busy', (name) => {
