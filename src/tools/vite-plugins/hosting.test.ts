@@ -1,5 +1,5 @@
 /**
- * Runs the commands of the workflow in `docs/how-to/host-the-site.md`. The long test does so in a clone. Otherwise nothing is
+ * Runs the commands of `.github/workflows/pages.yml`. The long test does so in a clone. Otherwise nothing is
  * fetched: `npm ci` only checks the lockfile, and the checkout is built into another folder.
  * @module-tag slow
  */
@@ -17,8 +17,7 @@ const BASE_URL = 'https://example.github.io/faultline';
 const isLong = process.env.FAULTLINE_LONG !== undefined;
 
 it('the workflow for GitHub Pages builds the site for its address', { timeout: 900_000 }, () => {
-  const workflow =
-    /```yaml\n(.*?)```/s.exec(readFileSync(join(ROOT, 'docs', 'how-to/host-the-site.md'), 'utf8'))?.[1] ?? '';
+  const workflow = readFileSync(join(ROOT, '.github/workflows/pages.yml'), 'utf8');
   const [install, build, ...others] = Array.from(workflow.matchAll(/- run: (.*)/g), ([, command]) => command);
   const [, uploaded = ''] = /path: (.*)/.exec(workflow) ?? [];
   const address = /SITE_URL: (.*)/
@@ -63,7 +62,7 @@ it('the workflow for GitHub Pages builds the site for its address', { timeout: 9
   for (const path of ['SKILL.md', 'raft/story/'])
     expect(read('llms.txt')).toContain(`](${BASE_URL}/${path}): `);
   const listed = Array.from(read('sitemap.xml').matchAll(/<loc>(.*?)<\/loc>/g), ([, page]) => page);
-  expect(listed).toContain(`${BASE_URL}/raft/story/`);
+  for (const path of ['raft/story/', 'docs/']) expect(listed).toContain(`${BASE_URL}/${path}`);
   const missing = listed.filter(
     (page) => !existsSync(join(copy, uploaded, page.replace(BASE_URL, ''), 'index.html')),
   );
