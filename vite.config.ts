@@ -12,6 +12,7 @@ import { contentSecurityPolicy } from './src/tools/vite-plugins/policy.ts';
 import { labsToRead } from './src/tools/vite-plugins/reading.ts';
 import { twins } from './src/tools/vite-plugins/shown/twins.ts';
 import { site } from './src/tools/vite-plugins/site.ts';
+import { manual, manualHeadings } from './src/tools/vite-plugins/stories/manual/plugin.ts';
 import { stories } from './src/tools/vite-plugins/stories/plugin.ts';
 import { recordWorkerFile } from './src/tools/vite-plugins/stories/script.ts';
 import { storiesLater } from './src/tools/vite-plugins/stories/steps-later.ts';
@@ -47,6 +48,7 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
     labsToRead(),
     kindsAsData(),
     variantNames(),
+    manualHeadings(),
     machineSnippets(),
     besideCommandLine(),
     listsStayFresh(),
@@ -54,6 +56,7 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
     (!isSsrBuild || mode === 'package') && ofPage(),
     !isSsrBuild && [
       contentSecurityPolicy(),
+      manual(SITE_URL),
       offline(),
       site(SITE_URL),
       storiesLater(FAULTLINE_UNFINISHED) ?? stories(SITE_URL),

@@ -36,6 +36,8 @@ base.beforeAll(() => {
     'src',
     'public',
     'docs',
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
     'index.html',
     'package.json',
     'package-lock.json',

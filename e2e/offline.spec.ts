@@ -4,7 +4,7 @@ import { expect, isAlive, openTool, openView, storeAllFiles, test } from './supp
 /** Another name for this machine: on its usual ones no service worker is used. */
 const hosted = (baseURL = ''): string => baseURL.replace('127.0.0.1', 'faultline.localhost');
 
-test('after a visit every lab opens without a network', async ({ browser, baseURL }) => {
+test('after a visit every lab and the manual open without a network', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ baseURL: hosted(baseURL) });
   const page = await context.newPage();
   await page.goto('/#/raft');
@@ -29,6 +29,8 @@ test('after a visit every lab opens without a network', async ({ browser, baseUR
   await page.getByRole('textbox', { name: 'Code of your node' }).press('Control+Enter');
   await expect(page.getByRole('region', { name: 'Result' })).toContainText('gave the id');
   expect(failed).toEqual([]);
+  await page.goto('/docs/how-to/use-a-lab/');
+  await expect(page.getByRole('navigation', { name: 'Manual' })).toHaveCSS('position', 'sticky');
   await context.close();
 });
 

@@ -1,34 +1,12 @@
 /** The stories as pages, on a site in a folder below the root of its host. */
-import type { Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
-import { pageServer } from '../src/cli/serve';
 import { figures } from '../src/labs/retries/figures';
-import { barriers } from './support';
-
-const FOLDER = '/some/folder';
-let server: Server;
-let site: string;
-
-test.beforeAll(async () => {
-  server = pageServer(join(import.meta.dirname, '..', 'dist'));
-  server.prependListener('request', (request) => {
-    request.url = request.url?.startsWith(`${FOLDER}/`) ? request.url.slice(FOLDER.length) : '/outside.txt';
-  });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  site = `http://127.0.0.1:${(server.address() as AddressInfo).port}${FOLDER}/`;
-});
-
-test.afterAll(() => {
-  server.close();
-  server.closeAllConnections();
-});
+import { test } from './site-in-folder';
+import { barriers, expect } from './support';
 
 test.describe('without scripts', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('a reader gets from the front page to a story, and reads it whole', async ({ page }) => {
+  test('a reader gets from the front page to a story, and reads it whole', async ({ page, site }) => {
     const missing: string[] = [];
     page.on('response', (response) => response.status() >= 400 && missing.push(response.url()));
     // Playwright finds no role or text inside `noscript`.
@@ -70,6 +48,7 @@ test.describe('without scripts', () => {
 
 test('a story has no barriers, starts an experiment, and the playground leads back @slow', async ({
   page,
+  site,
 }) => {
   const errors: string[] = [];
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
@@ -92,7 +71,7 @@ test('a story has no barriers, starts an experiment, and the playground leads ba
   expect(errors).toEqual([]);
 });
 
-test('the service worker stores no story', async ({ request }) => {
+test('the service worker stores no story', async ({ request, site }) => {
   const script = await (await request.get(`${site}service-worker.js`)).text();
   expect(script).toContain('mark.svg');
   expect(script).not.toMatch(/\b(story|stories|glossary)\/|\.xml/);

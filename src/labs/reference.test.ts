@@ -1,10 +1,11 @@
 /** The reference in `docs/` says what the code says. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 import { labEntries, loadLab } from './index';
-import { referencePages, type Described } from './testing/reference';
+import { MADE, referencePages, type Described } from './testing/reference';
+import { patternsPage } from './testing/reference-patterns';
 import { tablePages } from './testing/reference-tables';
 
 const FOLDER = join(import.meta.dirname, '../../docs/reference');
@@ -37,8 +38,9 @@ it(
       return kind ? [{ kind, moduleName, summary: summaryOf(source), labs: users.map(({ id }) => id) }] : [];
     });
     expect(all.map(({ kind }) => kind.kind).sort()).toEqual([...kindNames].sort());
-    const pages = referencePages(all, tablePages());
+    const pages = referencePages(all, [await patternsPage(), ...tablePages()]);
     for (const [name, text] of pages) await expect(text).toMatchFileSnapshot(join(FOLDER, name));
-    expect(readdirSync(FOLDER).filter((name) => !pages.has(name))).toEqual([]);
+    const others = readdirSync(FOLDER).filter((name) => !pages.has(name));
+    expect(others.filter((name) => readFileSync(join(FOLDER, name), 'utf8').includes(MADE))).toEqual([]);
   },
 );

@@ -7,6 +7,8 @@ export interface Release {
   entry: string;
   /** All files that the page uses, beside the page itself. */
   files: readonly string[];
+  /** The pages of the manual, as folders, and its other files. */
+  manual: readonly string[];
   /** The ids of the labs and outages, which are short addresses. */
   labs: readonly string[];
 }

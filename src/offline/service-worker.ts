@@ -8,7 +8,7 @@ import type { FromServiceWorker, Release, ToServiceWorker } from './messages';
 declare const RELEASE: Release;
 declare const self: ServiceWorkerGlobalScope;
 
-const { version, entry, files, labs } = RELEASE;
+const { version, entry, files, manual, labs } = RELEASE;
 const { scope } = self.registration;
 /** Caches belong to the origin, which may host several playgrounds. */
 const PREFIX = `faultline ${scope} `;
@@ -18,6 +18,8 @@ const CACHE = PREFIX + version;
 /** The page itself. The fragment of the address distinguishes its parts. */
 const PAGE = './';
 const ALL = [PAGE, ...files];
+/** The pictures of the manual are larger than all its text, so each is stored only when it is viewed. */
+const MANUAL_TEXT = manual.filter((name) => !name.includes('/pictures/'));
 /** The most files that are fetched at the same time. */
 const AT_ONCE = 8;
 
@@ -26,7 +28,7 @@ const isAsset = (name: string): boolean => name.startsWith('assets/');
 
 self.addEventListener('install', (event) => {
   // When a file is missing, the installation fails. The browser then keeps the old version, and tries again later.
-  event.waitUntil(store(self.registration.active ? ALL : ALL.filter((name) => !isAsset(name))));
+  event.waitUntil(self.registration.active ? storeAll() : store(ALL.filter((name) => !isAsset(name))));
 });
 
 self.addEventListener('activate', (event) => {
@@ -50,8 +52,15 @@ self.addEventListener('message', (event) => {
     if (wasMissing) event.source?.postMessage('all kept' satisfies FromServiceWorker);
   };
   // A file that fails is fetched at the next visit.
-  event.waitUntil(store(ALL).then(report, () => undefined));
+  event.waitUntil(storeAll().then(report, () => undefined));
 });
+
+/** The playground works without its manual, so a version is complete even if a page of that does not come. */
+async function storeAll(): Promise<boolean> {
+  const wasMissing = await store(ALL);
+  await store(MANUAL_TEXT).catch(() => undefined);
+  return wasMissing;
+}
 
 async function missingIn(cache: Cache, names: readonly string[]): Promise<string[]> {
   const stored = new Set((await cache.keys()).map(({ url }) => url));
@@ -69,7 +78,7 @@ async function store(names: readonly string[]): Promise<boolean> {
   const storeOne = async (name: string): Promise<void> => {
     const older = isAsset(name) ? await caches.match(name) : undefined;
     const response = older ?? (await fetch(name, { cache: isAsset(name) ? 'default' : 'reload' }));
-    if (!(name === PAGE ? await isOwnPage(response) : isFile(response)))
+    if (!(name === PAGE ? await isOwnPage(response) : isFile(name, response)))
       throw new Error(`${name} did not come.`);
     await cache.put(name, response);
   };
@@ -79,8 +88,8 @@ async function store(names: readonly string[]): Promise<boolean> {
 }
 
 /** Some hosts send a page instead of a missing file. */
-function isFile({ ok, headers }: Response): boolean {
-  return ok && headers.get('content-type')?.startsWith('text/html') !== true;
+function isFile(name: string, { ok, headers }: Response): boolean {
+  return ok && (name.endsWith('/') || headers.get('content-type')?.startsWith('text/html') !== true);
 }
 
 /** Around a deployment, a host or its CDN may send the page of another version. */
@@ -95,6 +104,7 @@ self.addEventListener('fetch', (event) => {
   const name = path === '' || path === 'index.html' ? PAGE : path;
   const lab = path.replace(/\/(index\.html)?$/, '');
   if (ALL.includes(name)) event.respondWith((isAsset(name) ? serveAsset : serveUnhashed)(name, request));
+  else if (manual.includes(name)) event.respondWith(serveManual(name, request));
   else if (request.mode === 'navigate' && labs.includes(lab))
     event.respondWith(Response.redirect(`${scope}#/${lab}`));
 });
@@ -103,10 +113,19 @@ self.addEventListener('fetch', (event) => {
 async function serveAsset(name: string, request: Request): Promise<Response> {
   const cache = await caches.open(CACHE);
   const stored = await cache.match(name);
-  if (stored) return stored;
+  return stored ?? fetchAndStore(cache, name, request);
+}
+
+/** The manual has no way to offer a new version, so the stored one is only for when the network is away. */
+async function serveManual(name: string, request: Request): Promise<Response> {
+  const cache = await caches.open(CACHE);
+  return fetchAndStore(cache, name, request).catch(async () => (await cache.match(name)) ?? Response.error());
+}
+
+async function fetchAndStore(cache: Cache, name: string, request: Request): Promise<Response> {
   const response = await fetch(request);
   // A full disk must not keep the file from the page.
-  if (isFile(response)) await cache.put(name, response.clone()).catch(() => undefined);
+  if (isFile(name, response)) await cache.put(name, response.clone()).catch(() => undefined);
   return response;
 }
 

@@ -8,6 +8,7 @@ import { guideForm } from '../../scenario/formats/guides/guide-file';
 import { momentForm } from '../../scenario/formats/links/moment';
 import { writtenScenario } from '../../scenario/written/form';
 import { code, table, type Page } from './reference';
+import { estimates } from './reference-estimates';
 import { fieldTable, typeListing } from './reference-fields';
 
 const fields = (): string[] => [
@@ -101,4 +102,5 @@ export const tablePages = (): Page[] => [
   { name: 'results.md', title: 'Options and results', blocks: results() },
   { name: 'palette.md', title: 'Components of the builder', blocks: palette() },
   { name: 'course.md', title: 'The exercises', blocks: course() },
+  { name: 'estimates.md', title: 'Estimate latency, capacity and failures', blocks: estimates() },
 ];

@@ -100,10 +100,10 @@ function section({ kind, summary, labs }: Described): string[] {
 
 const INTRO = [
   '## Kinds and parameters',
-  'Each node of a [scenario](file-formats.md) has a `kind`, and may set the parameters of that kind in `params`. The page shows parameters as settings. An action is given as an input: `5s do <node> <action>`. [How parts work together](components.md) says which kinds fit together.',
+  'Each node of a [scenario](file-formats.md) has a `kind`, and may set the parameters of that kind in `params`. The page shows parameters as settings. An action is given as an input: `5s do <node> <action>`. [Components](components.md) says which kinds fit together.',
 ];
 
-const MADE = 'This page is made from the code.';
+export const MADE = 'This page is made from the code.';
 
 /** The text of each page, by the name of its file. */
 export function referencePages(all: readonly Described[], others: readonly Page[]): Map<string, string> {
@@ -126,7 +126,7 @@ export function referencePages(all: readonly Described[], others: readonly Page[
   ]);
   for (const { name, title, blocks } of others) pages.push([name, [`# ${title}`, MADE, ...blocks]]);
   const contents = [
-    '# Reference',
+    '# Fields and parameters',
     'These pages are made from the code. `npx vitest run src/labs/reference -u` writes them again.',
     others.map(({ name, title }) => `- [${title}](${name})`).join('\n'),
   ];

@@ -11,7 +11,7 @@ const ENTRIES = [
   /^tools\/benchmarks\/main\.ts$/,
   /^tools\/(sim|scripts\/[a-z-]+)\.mjs$/,
   /^tools\/vite-plugins\/[a-z-]+\.ts$/,
-  /^tools\/vite-plugins\/stories\/(plugin|steps-later|steps-thread)\.ts$/,
+  /^tools\/vite-plugins\/stories\/(plugin|manual\/(plugin|pages|browser)|steps-later|steps-thread)\.ts$/,
   /^tools\/vite-plugins\/shown\/twins\.ts$/,
   /^offline\/service-worker\.ts$/,
   /^figures\/live\/page\.ts$/,

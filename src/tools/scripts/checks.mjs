@@ -125,7 +125,17 @@ export async function checkSource() {
  */
 export async function build(drawsStories = true) {
   const page = join(root, 'dist', 'index.html');
-  const sources = ['src', 'public', 'index.html', 'docs/glossary.md', 'vite.config.ts', 'package-lock.json'];
+  const sources = [
+    'src',
+    'public',
+    'index.html',
+    'docs',
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
+    'vite.config.ts',
+    'package.json',
+    'package-lock.json',
+  ];
   const isWhole = existsSync(page) && !isUnfinished();
   if (isWhole && sources.every((one) => newestMs(join(root, one)) < statSync(page).mtimeMs)) return;
   hasBuildFailed = !(await check(

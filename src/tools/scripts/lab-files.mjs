@@ -20,6 +20,7 @@ const ADDRESSES = [
   'talk',
   'talks',
   'assets',
+  'docs',
   'glossary',
   'stories',
 ];

@@ -26,6 +26,9 @@ const SLOW_BROWSER_TAG = / @slow['`]/;
 /** What all tests are run or built with. */
 const SETS_UP_ALL =
   /^([^/]+\.(json|ts|js|html)|src\/tools\/typescript\/.*|src\/tools\/vite-plugins\/(?!.*\.test\.).*|src\/.*\/testing\/setup\.ts)$/;
+/** The files of the manual, and the tests that read all of them. */
+const IN_MANUAL = /^(docs\/|[^/]+\.md$)/;
+const READS_MANUAL = /\/(architecture-tests\/(links|documents)\.test|manual\/pages\.test|manual\.spec)\.ts$/;
 /** Programs that tests or guests start, and that no import shows. */
 const STARTS = new Map([
   ['src/cli/testing/sim.ts', ['src/cli/main.ts', 'src/tools/scripts/build.mjs']],
@@ -193,6 +196,9 @@ function readersOf(file, tests, texts) {
   const [folder, name] = [posix.dirname(file), posix.basename(file)];
   const names = [name, `/${posix.basename(folder)}'`, ...(file.endsWith('.css') ? ['.css'] : [])];
   return tests.filter(
-    (test) => posix.dirname(test) === folder || names.some((one) => texts.get(test)?.includes(one)),
+    (test) =>
+      (IN_MANUAL.test(file) && READS_MANUAL.test(test)) ||
+      posix.dirname(test) === folder ||
+      names.some((one) => texts.get(test)?.includes(one)),
   );
 }

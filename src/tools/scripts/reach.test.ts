@@ -42,6 +42,12 @@ describe('a change', () => {
     expect(reachedBy(['vite.config.ts']).unit.toSorted()).toEqual(unitFiles().toSorted());
   });
 
+  it('of a page of the manual reaches the test of links', () => {
+    expect(reachedBy(['docs/how-to/teach-a-class.md']).unit).toContain(
+      'src/tools/architecture-tests/links.test.ts',
+    );
+  });
+
   it('of an example reaches the test that runs it', () => {
     expect(reachedBy(['docs/systems/chat.scenario.json']).unit).toContain('src/labs/systems.test.ts');
   });

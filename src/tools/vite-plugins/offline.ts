@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import type { Release } from '../../offline/messages';
 import { loadCatalogue } from './load-catalogue.ts';
+import { MANUAL } from './stories/content.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -47,11 +48,17 @@ export function offline(): Plugin {
         // The name of an asset contains a hash of its content.
         const hash = createHash('sha256').update(assets.sort().join('\n')).update(page.source);
         for (const name of PUBLIC_FILES) hash.update(readFileSync(join(ROOT, 'public', name)));
+        const manual = Object.values(bundle)
+          .filter((file) => file.type === 'asset')
+          .filter(({ fileName }) => fileName.startsWith(MANUAL))
+          .sort((a, b) => (a.fileName < b.fileName ? -1 : 1));
+        for (const file of manual) hash.update(file.source);
         const { labs, outages } = await loadCatalogue();
         const source = await buildServiceWorker({
           version: hash.digest('hex').slice(0, 12),
           entry: entry.fileName,
           files: [...assets, ...PUBLIC_FILES],
+          manual: manual.map(({ fileName }) => fileName.replace(/index\.html$/, '')),
           labs: [...labs.map(({ card }) => card.id), ...outages.map(({ labId }) => labId)],
         });
         this.emitFile({ type: 'asset', fileName: 'service-worker.js', source });

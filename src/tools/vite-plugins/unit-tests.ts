@@ -8,7 +8,8 @@ export function listsStayFresh(): Plugin {
     name: 'lists-stay-fresh',
     configureVitest: ({ experimental_defineCacheKeyGenerator: defineKey }) => {
       defineKey(({ id, sourceCode }) =>
-        /import\.meta\.glob|@shown/.test(sourceCode) || /(\?(story|code|functions)|:variant-names)$/.test(id)
+        /import\.meta\.glob|@shown/.test(sourceCode) ||
+        /(\?(story|code|functions)|:variant-names|:manual-headings)$/.test(id)
           ? false
           : undefined,
       );

@@ -30,6 +30,8 @@ export interface Content {
   outages: readonly OutageContent[];
   /** `docs/glossary.md`. */
   glossary: Story;
+  /** The folders of the manual's pages, for the sitemap. */
+  manual: readonly string[];
   /** The text of the style sheet. */
   styles: string;
   /** The text of the script that runs the figures. */
@@ -38,11 +40,17 @@ export interface Content {
   site: string | null;
 }
 
+/** By their paths from the root of the site. */
+export type Files = Map<string, string | Uint8Array>;
+
 /** Paths from the root of the site. */
 export const LIST = 'stories/';
 export const GLOSSARY = 'glossary/';
 export const STYLES = `${LIST}style.css`;
 export const SCRIPT = `${LIST}figures.js`;
+export const MANUAL = 'docs/';
+export const MANUAL_STYLES = `${MANUAL}style.css`;
+export const MANUAL_SCRIPT = `${MANUAL}page.js`;
 /** @param labId the id of a lab, or `outages/<id>` */
 export const storyPath = (labId: string): string => `${labId}/story/`;
 /** In the folder of a story. */

@@ -2,27 +2,24 @@
 import { Fragment } from 'react';
 import type { LabEntry } from '../../../labs/index';
 import { entryOf } from '../../../scenario/lab/glossary';
-import type { StoryNode } from '../../../scenario/lab/story';
+import { wordsOf, type StoryNode } from '../../../scenario/lab/story';
 import { GLOSSARY, rootFrom, storyPath, type Content } from './content';
 import { Frame } from './frame';
 import { anchorOf, Contents, Section } from './parts';
 import { prose } from './prose';
 
-/** The sections that readers of stories need, in the order of the page. The others are about the source code. */
-const SECTIONS = ['Terms of the field', 'On the page', 'Runs and time'];
+/** Readers of stories come for this section, so the page begins with it. */
+const FIRST = 'Terms of the field';
 const DESCRIPTION = 'The terms of distributed systems in a sentence each, and Faultline’s own words.';
 const root = rootFrom(GLOSSARY);
 
 /** The labs whose stories link to a term. */
 type UsersOf = (id: string) => readonly LabEntry[];
 
-/** @throws Error when the glossary lacks one of the sections */
 export function GlossaryPage({ content, usersOf }: { content: Content; usersOf: UsersOf }) {
-  const sections = SECTIONS.map((name) => {
-    const section = content.glossary.sections.find((one) => one.name === name);
-    if (!section) throw new Error(`docs/glossary.md has no section "${name}".`);
-    return section;
-  });
+  const sections = content.glossary.sections.toSorted(
+    (a, b) => Number(b.name === FIRST) - Number(a.name === FIRST),
+  );
   return (
     <Frame
       path={GLOSSARY}
@@ -34,7 +31,7 @@ export function GlossaryPage({ content, usersOf }: { content: Content; usersOf: 
         <header className="lead">
           <h1>Glossary</h1>
           <p>{DESCRIPTION}</p>
-          <Contents titles={SECTIONS} />
+          <Contents titles={sections.map(({ name }) => name)} />
         </header>
         {sections.map(({ name, body }) => (
           <Section key={name} title={name}>
@@ -49,6 +46,8 @@ export function GlossaryPage({ content, usersOf }: { content: Content; usersOf: 
 }
 
 function Part({ node, usersOf }: { node: StoryNode; usersOf: UsersOf }) {
+  if (typeof node !== 'string' && node.tag === 'h4')
+    return <h3 id={anchorOf(wordsOf(node.inner))}>{prose(node.inner, { root })}</h3>;
   if (typeof node === 'string' || node.tag !== 'table') return prose([node], { root });
   return (
     <dl className="terms">

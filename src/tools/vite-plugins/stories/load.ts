@@ -1,20 +1,17 @@
 /** Gathers what the story pages are made of, and makes their files. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { runnerImport } from 'vite';
 import type { Story } from '../../../scenario/lab/story';
 import type { Catalogue } from '../load-catalogue.ts';
 import { functionsOf } from '../shown/functions.ts';
-import type { Content } from './content';
-import type { Files } from './pages';
+import type { Content, Files } from './content';
+import { pagePath } from './manual/paths.ts';
+import { pageSources } from './manual/read.ts';
 import type { Illustrated } from './steps';
+import { styleSheet } from './styles.ts';
 
 const SRC = join(import.meta.dirname, '../../..');
-const STYLE_SHEETS = [
-  'app/features/code/colours.module.css',
-  'tools/vite-plugins/stories/pages.css',
-  'tools/vite-plugins/stories/figures.css',
-];
 const NO_STORY: Story = { title: [], intro: [], sections: [] };
 
 export interface Sources {
@@ -26,15 +23,6 @@ export interface Sources {
   fonts: string;
   script: string;
   site: string | null;
-}
-
-/** The variables of the playground. Without a script, the light theme can only follow the browser's setting. */
-function tokens(): string {
-  const css = readFileSync(join(SRC, 'ui/theme/tokens.css'), 'utf8');
-  const rules = [...css.matchAll(/^:root(\S*) (\{[^}]*\})/gm)].map(([, light, body]) =>
-    light === '' ? `:root ${body}` : `@media print, (prefers-color-scheme: light) {\n:root ${body}\n}`,
-  );
-  return rules.join('\n');
 }
 
 /** @throws Error when a lab or an outage has no steps */
@@ -64,9 +52,8 @@ export async function contentOf({
     labs: await Promise.all(labs),
     outages: catalogue.outages.map(({ labId, outage, guide }) => ({ outage, guide, ...stepsOf(labId) })),
     glossary: await storyIn(join(SRC, '../docs/glossary.md')),
-    styles: [fonts, tokens(), ...STYLE_SHEETS.map((file) => readFileSync(join(SRC, file), 'utf8'))].join(
-      '\n',
-    ),
+    manual: pageSources().map(pagePath),
+    styles: styleSheet(fonts, 'figures.css'),
     script,
     site,
   };

@@ -8,10 +8,11 @@ import { loadFigures } from '../../../labs/figures';
 import { termFinder } from '../../../scenario/lab/glossary';
 import { catalogue } from '../catalogue';
 import { storyOf } from '../story';
-import type { Content, LabContent } from './content';
+import type { Content, Files, LabContent } from './content';
 import { IN_ESSAY, TRY_IT } from './lab-sections';
 import { contentOf } from './load';
-import { storyFiles, type Files } from './pages';
+import { headingsOf, readPage } from './manual/read';
+import { storyFiles } from './pages';
 import type { Illustrated } from './steps';
 
 const ROOT = join(import.meta.dirname, '../../../..');
@@ -106,7 +107,7 @@ describe('all pages', () => {
       const path = url.pathname.slice(new URL(SITE).pathname.length);
       if (path === '') return known.has(url.hash);
       if (url.hash !== '') return pages.get(path)?.includes(` id="${url.hash.slice(1)}"`) === true;
-      return pages.has(path) || files.has(path) || plain.includes(path);
+      return pages.has(path) || files.has(path) || [...plain, ...content.manual].includes(path);
     };
     const links = [...pages].flatMap(([from, html]) =>
       all(html, / (?:href|src|srcSet)="(?!https?:)([^"]*)"/g).map((href) => ({ from, href })),
@@ -148,7 +149,9 @@ describe('all pages', () => {
 
   it('are in the sitemap, and robots.txt is only at the root of a host', () => {
     const listed = all(String(files.get('sitemap.xml')), /<loc>((?:[^<&]|&amp;)+)<\/loc>/g);
-    expect(listed).toEqual(['', ...pages.keys()].map((path) => SITE + path));
+    const manual = content.manual.filter((path) => path !== 'glossary/');
+    expect(manual).toContain('docs/how-to/use-a-lab/');
+    expect(listed).toEqual(['', ...pages.keys(), ...manual].map((path) => SITE + path));
     expect(files.has('robots.txt')).toBe(false);
     const few = { ...content, labs: [], outages: [] };
     expect(storyFiles({ ...few, site: 'https://example.org/' }).get('robots.txt')).toContain(
@@ -284,6 +287,12 @@ it('the page of an outage has all words of its guide, its report and what is lef
     expect(all(html, /<li[^>]*>(<span class="(?:good|bad)">.*?)<\/li>/g).map(textOf)).toEqual(verdicts);
     expect(captionsOf(html), outage.id).toEqual(steps.map(({ says }) => says));
   }
+});
+
+it('the glossary has the anchors of its Markdown, to which the manual and the palette lead', async () => {
+  const [, ...headings] = headingsOf(await readPage('docs/glossary.md')).map(({ path }) => path);
+  const ids = all(pages.get('glossary/') ?? '', /<(?:section|h3) id="([^"]*)"/g);
+  expect(ids.map((id) => `glossary/#${id}`).sort()).toEqual(headings.sort());
 });
 
 describe('terms', () => {

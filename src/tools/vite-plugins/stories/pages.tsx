@@ -1,6 +1,5 @@
 /** All files of the story pages. Pure. */
 import type { ReactElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
 import { termFinder } from '../../../scenario/lab/glossary';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
 import {
@@ -8,42 +7,29 @@ import {
   LIST,
   pictureName,
   PREVIEW,
-  rootFrom,
   SCRIPT,
   storyPath,
   STYLES,
   type Content,
+  type Files,
   type LabContent,
 } from './content';
+import { htmlOf } from './frame';
 import { GlossaryPage } from './glossary-page';
 import { labPage } from './lab-page';
 import { ListPage } from './list-page';
 import { OutagePage } from './outage-page';
 import type { Illustrated } from './steps';
 
-/** By their paths from the root of the site. */
-export type Files = Map<string, string | Uint8Array>;
-
-/** In the style sheet, the file of the font that every page needs at once, from the root of the site. */
-const TEXT_FONT = /url\([./]*([^)]*inter-latin-wght[^)]*)\)/;
-
 export function storyFiles(content: Content): Files {
   const files: Files = new Map([
     [STYLES, content.styles],
     [SCRIPT, content.script],
   ]);
-  const font = TEXT_FONT.exec(content.styles)?.[1];
   const paths: string[] = [];
   const addPage = (path: string, page: ReactElement): void => {
     paths.push(path);
-    const preload = font && <link rel="preload" as="font" href={rootFrom(path) + font} crossOrigin="" />;
-    const html = renderToStaticMarkup(
-      <>
-        {preload}
-        {page}
-      </>,
-    );
-    files.set(`${path}index.html`, `<!doctype html>\n${html}\n`);
+    files.set(`${path}index.html`, htmlOf(path, page, content.styles));
   };
   const addStory = (
     labId: string,
@@ -68,7 +54,7 @@ export function storyFiles(content: Content): Files {
     addStory(OUTAGE_LAB + one.outage.id, one, <OutagePage one={one} content={content} />);
   const usersOf = (id: string) => uses.filter(({ linked }) => linked.has(id)).map(({ card }) => card);
   addPage(GLOSSARY, <GlossaryPage content={content} usersOf={usersOf} />);
-  return new Map([...files, ...forCrawlers(content.site, ['', ...paths])]);
+  return new Map([...files, ...forCrawlers(content.site, [...new Set(['', ...paths, ...content.manual])])]);
 }
 
 /** A sitemap may only have absolute addresses, and crawlers read `robots.txt` only at the root of a host. */

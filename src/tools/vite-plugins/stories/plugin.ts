@@ -1,24 +1,17 @@
 /** A Vite plugin that adds the story pages (static articles on labs and outages) to the build and the dev server. */
-import { extname } from 'node:path';
 import type { Plugin } from 'vite';
 import { loadCatalogue } from '../load-catalogue.ts';
 import { storyIn } from '../reading.ts';
 import { siteAddress } from '../site-address.ts';
+import type { Files } from './content.ts';
 import { fontsInBundle, fontsInPackages } from './fonts.ts';
 import { loadStoryFiles } from './load.ts';
-import type { Files } from './pages';
 import { scriptInBundle, scriptInDevelopment } from './script.ts';
+import { sendFile } from './serve.ts';
 import { loadSteps } from './steps.ts';
 
 /** The files of `storyFiles` that the development server answers. */
 const SERVED = /^\/((?:stories|glossary|(?:outages\/)?[\w-]+\/story)\/)([\w.-]*)(?:\?|$)/;
-const TYPES: Readonly<Partial<Record<string, string>>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.css': 'text/css',
-  '.js': 'text/javascript',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-};
 
 async function filesWith(fonts: string, script: string, site: string | null): Promise<Files> {
   const [catalogue, steps] = await Promise.all([loadCatalogue(), loadSteps()]);
@@ -57,11 +50,8 @@ export function stories(siteUrl: string | undefined): Plugin {
         }
         // Each page is made anew, so that it shows the last edit. Its styles and pictures come from the same files.
         if (name === '' || !made) made = filesWith(fontsInPackages(), scriptInDevelopment(), null);
-        const path = folder + (name || 'index.html');
         made.then((files) => {
-          if (files.has(path))
-            response.setHeader('content-type', TYPES[extname(path)] ?? '').end(files.get(path));
-          else response.writeHead(404).end('Not found.');
+          sendFile(files, folder + name, response);
         }, next);
       });
     },

@@ -25,17 +25,22 @@ const started = (start: string, worker: string): string =>
 export const scriptInDevelopment = (): string =>
   `import { start } from '../${ENTRY}';\n${started('start', `${WORKER}?worker_file&type=module`)}`;
 
-/** It is bundled apart from the page, whose chunks would bring React. @throws Error when the page has no worker */
-export async function scriptInBundle(bundle: Rolldown.OutputBundle): Promise<string> {
-  if (!Object.hasOwn(bundle, workerFile)) throw new Error('The stories need the worker of the page.');
+/** A script that defines one global name. It is bundled apart from the page, whose chunks would bring React. */
+export async function bundleScript(entry: string, name: string): Promise<string> {
   const [{ output }] = (await build({
     configFile: false,
     logLevel: 'error',
     build: {
       write: false,
       target: 'es2022',
-      lib: { entry: join(import.meta.dirname, '../../../..', ENTRY), formats: ['iife'], name: 'figures' },
+      lib: { entry: join(import.meta.dirname, '../../../..', entry), formats: ['iife'], name },
     },
   })) as Rolldown.RolldownOutput[];
-  return `${output[0].code}\n${started('figures.start', workerFile)}`;
+  return output[0].code;
+}
+
+/** @throws Error when the page has no worker */
+export async function scriptInBundle(bundle: Rolldown.OutputBundle): Promise<string> {
+  if (!Object.hasOwn(bundle, workerFile)) throw new Error('The stories need the worker of the page.');
+  return `${await bundleScript(ENTRY, 'figures')}\n${started('figures.start', workerFile)}`;
 }
