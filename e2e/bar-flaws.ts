@@ -12,7 +12,15 @@ export function flawsBeside(clicked: Element | null): string[] {
   if (!whole) return clicked ? ['there is no bar'] : [];
   const flaws = [...whole.querySelectorAll<HTMLElement>('button, b')].flatMap((part) => {
     const { left, right, top, bottom } = part.getBoundingClientRect();
-    const isHit = (x: number): boolean => part.contains(document.elementFromPoint(x, (top + bottom) / 2));
+    // A menu that the user has opened is meant to lie over the page.
+    const isHit = (x: number): boolean =>
+      part.contains(
+        document
+          .elementsFromPoint(x, (top + bottom) / 2)
+          .find(
+            (one) => !one.closest('[role="menu"], [data-radix-popper-content-wrapper]:has(> [role="menu"])'),
+          ) ?? null,
+      );
     const isWhole = [left + 3, right - 3].every(isHit) && part.scrollWidth <= part.clientWidth + 1;
     return isWhole ? [] : `${part.ariaLabel ?? part.innerText} is covered or clipped`;
   });
