@@ -55,7 +55,7 @@ export function BoardLabels({ table, layout }: { table: BoardTable; layout: Boar
           {frame.hasPlainColumns ? (
             columns[i]
           ) : (
-            <NodeLabel id={columns[i] ?? ''} hasRole={!isDense} isRoomy={cellW >= 58} />
+            <NodeLabel id={columns[i] ?? ''} hasRole={!isDense} width={cellW} />
           )}
         </div>
       ))}
@@ -94,12 +94,13 @@ function usePriorityNodes(): readonly string[] {
 const NodeLabel = memo(function NodeLabel({
   id,
   hasRole,
-  isRoomy,
+  width,
 }: {
   id: string;
   hasRole: boolean;
-  isRoomy: boolean;
+  width: number;
 }) {
+  const isRoomy = width >= 58;
   const button = useNodeButton(id);
   const fault = useLab(({ summaries }) =>
     summaries[id]?.life === 'down' ? 'down' : faultLabel(summaries[id]),
@@ -110,17 +111,26 @@ const NodeLabel = memo(function NodeLabel({
   const role = (fault === 'down' && isRoomy ? downText : fault) || (chip?.text.split(' · ')[0] ?? '');
   // A narrow column shows the role only if it is unusual.
   const showsRole = hasRole && (isRoomy || fault !== '' || chip?.tone !== 'calm');
+  const isTooLong = showsRole && widthOf(role, SMALL) > width;
   return (
     <button
       type="button"
       className={styles.node}
       {...button}
       aria-label={role === '' ? id : `${id}: ${role}`}
+      title={isTooLong ? role : undefined}
       data-fault={fault || undefined}
       data-leads={(isLeader && fault === '') || undefined}
     >
       <b>{id}</b>
-      {hasRole && <small data-tone={fault === '' ? chip?.tone : undefined}>{showsRole && role}</small>}
+      {hasRole && (
+        <small
+          data-tone={fault === '' ? chip?.tone : undefined}
+          style={isTooLong ? { maxWidth: width } : undefined}
+        >
+          {showsRole && role}
+        </small>
+      )}
     </button>
   );
 });
