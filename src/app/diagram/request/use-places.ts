@@ -1,10 +1,11 @@
 /** Keeps the buttons at the clients' cards, in whichever view they are drawn. */
 import { useEffect, useState, type RefObject } from 'react';
 import type { Box, Point } from '../../../drawing/geometry';
-import { boxOf, POLL_MS } from '../canvas/use-floating';
+import { boxOf } from '../canvas/use-floating';
 import { inflateBox } from '../../../drawing/layout/boxes';
 import { findClientAnchors, neighboursOf, obstaclesIn, type ClientAnchor } from './measure';
 import { isUncovered, placeButton, REACH } from './place';
+import { pollWhileChanging } from './poll-changes';
 
 export interface ButtonPlace {
   clients: string[];
@@ -14,8 +15,6 @@ export interface ButtonPlace {
   isCrowded: boolean;
 }
 
-/** Measuring all text costs more than finding the cards, so it is done on every nth poll. */
-const POLLS_PER_CHECK = 8;
 /** A button without a card may go further to find room. */
 const CORNER_REACH = 360;
 
@@ -57,8 +56,7 @@ export function useButtonPlaces(
     const area = layer.current?.parentElement;
     if (!area) return;
     let last = { layout: '', places: [] as ButtonPlace[] };
-    let polls = 0;
-    const update = (): void => {
+    return pollWhileChanging(area, (endsRound) => {
       const anchors = findClientAnchors(area, clients);
       const layout = JSON.stringify([
         anchors.map((one) => [
@@ -71,15 +69,12 @@ export function useButtonPlaces(
       ]);
       const isSameLayout = layout === last.layout;
       const isInUse = layer.current?.querySelector(':hover, [aria-expanded="true"]');
-      if (isSameLayout && (isInUse || ++polls % POLLS_PER_CHECK !== 0)) return;
+      // Measuring all text costs more than finding the cards, so it is done once a round.
+      if (isSameLayout && (isInUse || !endsRound)) return;
       const next = placeAll(area, anchors, isSameLayout ? last.places : []);
       if (last.layout === '' || JSON.stringify(next) !== JSON.stringify(last.places)) setPlaces(next);
       last = { layout, places: next };
-    };
-    const timer = setInterval(update, POLL_MS);
-    return () => {
-      clearInterval(timer);
-    };
+    });
   }, [layer, clients]);
   return places;
 }
