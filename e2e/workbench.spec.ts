@@ -88,3 +88,30 @@ test('Help has the version and the glossary', async ({ page }) => {
     'random',
   );
 });
+
+test('Help and Ctrl+K lead into the manual, with a run and without one', async ({ page, context }) => {
+  const opens = async (act: () => Promise<void>, address: RegExp): Promise<void> => {
+    const [tab] = await Promise.all([context.waitForEvent('page'), act()]);
+    await expect(tab).toHaveURL(address);
+    await expect(tab.getByRole('heading', { level: 1 })).toBeVisible();
+    await tab.close();
+  };
+  for (const [route, topic] of [
+    ['', /explore-a-pattern/],
+    ['build', /use-the-builder/],
+    ['code', /write-a-node/],
+    ['class', /teach-a-class/],
+    ['raft', /use-a-lab/],
+  ] as const) {
+    await page.goto('about:blank');
+    await page.goto(`/#/${route}`);
+    await page.getByRole('button', { name: 'Help', exact: true }).click();
+    await opens(() => page.getByRole('menuitem').first().click(), topic);
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Commands' }).fill('practise interview');
+    await opens(
+      () => page.getByRole('group', { name: 'Manual' }).getByRole('option').first().click(),
+      /use-a-lab\/#practise-for-an-interview$/,
+    );
+  }
+});

@@ -11,3 +11,4 @@ export { reportRun } from '../state/run/report';
 export { LabPage, RunPage } from './shell/lab-page';
 
 keepFocus(document.getElementById('root') ?? document.body);
+export { HelpButton } from './shell/help-button';

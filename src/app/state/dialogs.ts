@@ -53,6 +53,11 @@ export function openPalette(): void {
   useDialogs.setState({ open: 'palette', resume: false, typed: '' });
 }
 
+export function togglePalette(): void {
+  if (useDialogs.getState().open === 'palette') closeDialogs();
+  else openPalette();
+}
+
 /** Opens the list of keys. The run pauses, so that the user has time to read. */
 export function openHelp(): void {
   pauseFor('help', false);

@@ -38,14 +38,7 @@ import { saveAllWork } from '../backup/actions';
 import { exportCommands } from '../export/export-commands';
 import { whyCommands } from '../why/why-commands';
 import { closeChain } from '../../state/why/store';
-import {
-  closeDialogs,
-  openGlossary,
-  openHelp,
-  openPalette,
-  openPartitionDialog,
-  useDialogs,
-} from '../../state/dialogs';
+import { openGlossary, openHelp, openPartitionDialog, togglePalette } from '../../state/dialogs';
 import { isInTalk, useGuide } from '../../state/guide';
 import { nodeOfDigit } from './digits';
 import { listLinks } from './listed-links';
@@ -90,11 +83,6 @@ export function keyCommands(state: LabState): Command[] {
       else if (!closeChain()) select(null);
     }),
   ];
-}
-
-function togglePalette(): void {
-  if (useDialogs.getState().open === 'palette') closeDialogs();
-  else openPalette();
 }
 
 /**
@@ -367,20 +355,21 @@ function pageCommands(state: LabState): Command[] {
   ];
 }
 
+/** A command for each lab, except the one that is open. */
+export function openLabCommands(openId?: string): Command[] {
+  const others = labEntries.filter(({ id }) => id !== openId);
+  return others.map(({ id, title, summary }) => {
+    const run = (): void => {
+      navigate(`/${id}`);
+    };
+    return commandFactory('Labs')(`lab ${id}`, title, run, { help: summary, keywords: ['open lab'] });
+  });
+}
+
 function labCommands({ labId }: LabState): Command[] {
   const make = commandFactory('Labs');
-  const others = labEntries.filter(({ id }) => id !== labId);
   return [
-    ...others.map(({ id, title, summary }) =>
-      make(
-        `lab ${id}`,
-        title,
-        () => {
-          navigate(`/${id}`);
-        },
-        { help: summary, keywords: ['open lab'] },
-      ),
-    ),
+    ...openLabCommands(labId),
     ...(labId === OWN_LAB
       ? []
       : [make('edit copy', 'Edit a copy', editCopy, { keywords: ['build', 'own'] })]),

@@ -6,7 +6,7 @@ import { closeDialogsWithoutResuming, useDialogs } from '../../state/dialogs';
 import { disarmTool, useFaultTool } from '../../state/actions/fault-tool';
 import { ArmedTool } from '../faults/parts';
 import { FileDrop } from './file-drop';
-import { listenToKeys } from './key-listener';
+import { listenToKeys, listenToPaletteKey } from './key-listener';
 import { PlainDialog } from './plain-dialog';
 import { TypeAhead } from './type-ahead';
 
@@ -19,6 +19,7 @@ function lazyDialog(title: string, load: () => Promise<ComponentType<object>>, w
 }
 
 const Palette = lazyDialog('Commands', async () => (await import('./palette')).Palette, <TypeAhead />);
+const Search = lazyDialog('Search', async () => (await import('./palette')).SearchPalette, <TypeAhead />);
 const Help = lazyDialog('Keyboard shortcuts', async () => (await import('./help')).Help);
 const Glossary = lazyDialog('Glossary', async () => (await import('./glossary')).Glossary);
 const GuideMaker = lazyDialog('Make a guide', async () => (await import('../guide/maker')).GuideMaker);
@@ -61,6 +62,12 @@ const VariantTable = lazyDialog(
 /** Hosts the resilience report (*Break it for me*). It is separate because the builder uses it too. */
 export function ReportHost() {
   return useDialogs(({ open }) => open === 'report') && <Report />;
+}
+
+/** Hosts the palette of a page that has no run. */
+export function SearchHost(): ReactNode {
+  useEffect(listenToPaletteKey, []);
+  return useDialogs(({ open }) => open === 'palette') && <Search />;
 }
 
 /** The keyboard commands of a lab, its dialogs, and the area for dropped files. */

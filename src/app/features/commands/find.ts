@@ -1,6 +1,7 @@
 /** Finds commands by the text that the user types. */
 import { defaultFilter } from 'cmdk';
 import { navigate } from 'wouter/use-hash-location';
+import { manualCommands } from '../help/manual-commands';
 import { searchLabs, type Hit } from '../search/search';
 import { wordsIn } from '../search/terms';
 import type { Command } from '../../state/actions/action';
@@ -22,6 +23,9 @@ const MAX_LAB_SCORE = 0.6;
 const MAX_LAB_RESULTS = 5;
 /** The score of the best lab's variant whose whole title was typed: above the experiments that mention it. */
 const EXACT_VARIANT_SCORE = 0.85;
+
+/** Headings of the manual rank below the best lab, but above a command whose letters only match here and there. */
+const MANUAL_SHARE = 0.9;
 
 export interface CommandGroup {
   title: string;
@@ -45,14 +49,20 @@ export function findCommands(commands: readonly Command[], text: string): Comman
       score >= MIN_SCORE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
   );
   const maxLabScore = Math.min(MAX_LAB_SCORE, ...verbMatches.map(({ score }) => score * 0.9));
-  const hits = commands.some(({ group }) => group === 'Labs') ? labHits(query, maxLabScore) : [];
+  // A list of choices has no labs, and is searched alone.
+  const searchesAll = commands.some(({ group }) => group === 'Labs');
+  const hits = searchesAll ? labHits(query, maxLabScore) : [];
+  const headings = searchesAll ? manualCommands(query) : [];
   const labScoreById = new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, score]));
   const scored = textScores
     .map(({ command, score }) => ({ command, score: Math.max(score, labScoreById.get(command.id) ?? 0) }))
     .concat(variantResults(hits, query))
+    .concat(headings.map((command) => ({ command, score: maxLabScore * MANUAL_SHARE })))
     .sort((a, b) => b.score - a.score);
   const threshold = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * MIN_RELATIVE_SCORE);
-  const found = scored.filter(({ score }) => score >= threshold).slice(0, MAX_RESULTS);
+  const found = scored.filter(
+    ({ command, score }, rank) => headings.includes(command) || (score >= threshold && rank < MAX_RESULTS),
+  );
   return groupCommands(found.map(({ command }) => command));
 }
 

@@ -3,7 +3,7 @@ import { usePrefs } from '../../state/storage/prefs';
 import { notify, useLab } from '../../state/run/store';
 import { moveActionBarFocus } from './bar-focus';
 import { keyCommands } from './commands';
-import { useDialogs } from '../../state/dialogs';
+import { togglePalette, useDialogs } from '../../state/dialogs';
 import { commandOf, type KeyContext } from '../../state/actions/keys';
 
 const TEXT_INPUTS =
@@ -51,6 +51,19 @@ function onKeyDown(event: KeyboardEvent): void {
   event.preventDefault();
   if (typeof command.refusal === 'string') notify(command.refusal);
   else command.run();
+}
+
+/** Listens only for the palette's key. @returns a function that ends it */
+export function listenToPaletteKey(): () => void {
+  const onKey = (event: KeyboardEvent): void => {
+    if (commandOf(event, currentKeyContext()) !== 'palette') return;
+    event.preventDefault();
+    togglePalette();
+  };
+  window.addEventListener('keydown', onKey);
+  return () => {
+    window.removeEventListener('keydown', onKey);
+  };
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The command palette dialog. */
 import { Command as Menu } from 'cmdk';
 import { Dialog } from 'radix-ui';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { NodeDetails } from '../../../protocol/messages';
 import dialog from '../../../ui/dialog.module.css';
 import { Kbd } from '../../../ui/kbd';
@@ -9,7 +9,7 @@ import { controller } from '../../state/run/controller';
 import { presentNodes } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';
 import type { Command } from '../../state/actions/action';
-import { allCommands } from './commands';
+import { allCommands, openLabCommands } from './commands';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import { findCommands } from './find';
 import styles from './palette.module.css';
@@ -19,12 +19,23 @@ const MAX_INSPECTED_NODES = 60;
 
 /** The command palette: the user finds every command by typing. */
 export function Palette() {
-  const [text, setText] = useState(useDialogs.getState().typed);
   // The state at the time of opening, so that the rows do not change while the user types.
   const [state] = useState(useLab.getState);
   const exampleNodeId = presentNodes(state).at(-1) ?? 's2';
   const details = useDetails();
   const commands = useMemo(() => allCommands(state, details), [state, details]);
+  const placeholder = `Type a command, such as “crash ${exampleNodeId}”, or search the manual.`;
+  return <PaletteDialog commands={commands} placeholder={placeholder} />;
+}
+
+/** The palette of a page that has no run. */
+export function SearchPalette(): ReactNode {
+  const [commands] = useState(() => openLabCommands());
+  return <PaletteDialog commands={commands} placeholder="Search the manual and the labs." />;
+}
+
+function PaletteDialog({ commands, placeholder }: { commands: Command[]; placeholder: string }): ReactNode {
+  const [text, setText] = useState(useDialogs.getState().typed);
   const [choices, setChoices] = useState<Command['choices']>();
   const groups = useMemo(() => findCommands(choices ?? commands, text), [choices, commands, text]);
   const input = useRef<HTMLInputElement>(null);
@@ -66,11 +77,7 @@ export function Palette() {
             <Menu.Input
               ref={input}
               className={styles.input}
-              placeholder={
-                choices
-                  ? 'Choose one. Backspace goes back.'
-                  : `Type a command, such as “crash ${exampleNodeId}”.`
-              }
+              placeholder={choices ? 'Choose one. Backspace goes back.' : placeholder}
               value={text}
               onValueChange={setText}
               onKeyDown={({ key }) => {

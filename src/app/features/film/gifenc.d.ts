@@ -14,4 +14,5 @@ declare module 'gifenc' {
     bytes: () => Uint8Array<ArrayBuffer>;
   };
   export function applyPalette(rgba: Uint8ClampedArray, palette: Colours): Uint8Array;
+  export function quantize(rgba: Uint8ClampedArray, maxColours: number): Colours;
 }

@@ -30,6 +30,7 @@ const SHORTCUTS = [
   ['F2', 'name and settings'],
   ['Delete', 'removes a component or a link'],
   ['Ctrl C, V', 'copy and paste; Shift-click selects more'],
+  ['Ctrl D', 'duplicate'],
   ['Ctrl Z, Y', 'undo and redo'],
 ] as const;
 

@@ -5,6 +5,7 @@ import { Link } from 'wouter';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { BrandMark } from '../shell/brand-mark';
+import { HelpButton } from '../shell/help-button';
 import { Notices } from '../shell/notices';
 import bar from '../shell/top-bar.module.css';
 import styles from './builder.module.css';
@@ -45,6 +46,7 @@ export function TopBar({ title, actions, onRun, history: { undo, redo } }: BarPr
       />
       {!isPhone && <span className={bar.rule} />}
       {actions}
+      <HelpButton />
       {onRun && (
         <span className={styles.run}>
           <Button

@@ -6,6 +6,7 @@ import { StorageNote } from '../../features/backup/storage-note';
 import { FileDrop } from '../../features/commands/file-drop';
 import page from '../class/class.module.css';
 import { BrandMark } from '../shell/brand-mark';
+import { HelpButton } from '../shell/help-button';
 import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './challenges.module.css';
@@ -43,6 +44,7 @@ export function CoursePage({ title, intro, problem, entries, dropHint, children 
         <Link href="/">
           <BrandMark /> Faultline
         </Link>
+        <HelpButton />
         <ThemeButton />
       </header>
       <main className={page.main}>

@@ -13,6 +13,7 @@ import { CopyButton } from '../../features/guide/copy-button';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { goToLab } from '../../features/share/go-to-lab';
 import { BrandMark } from '../shell/brand-mark';
+import { HelpButton } from '../shell/help-button';
 import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './class.module.css';
@@ -33,6 +34,7 @@ export function ClassPage() {
         <Link href="/">
           <BrandMark /> Faultline
         </Link>
+        <HelpButton />
         <ThemeButton />
       </header>
       <main className={styles.main}>

@@ -11,7 +11,7 @@ import { useMedia } from '../../../ui/use-media';
 import { EntryPoints } from './entry-points';
 import styles from './gallery.module.css';
 import { Head } from './head';
-import { Drop, ProgressBar } from './lazy-components';
+import { Drop, HelpButton, ProgressBar } from './lazy-components';
 import { LabMap } from './map';
 import { OutageRow } from './outage-row';
 import { OwnWork } from './own-work';
@@ -19,7 +19,7 @@ import { FIRST_LAB, PreviewPlaceholder } from './placeholder';
 
 async function loadPlaying() {
   const { Playing } = await import('../running');
-  for (const other of [Drop, ProgressBar]) void other.preload();
+  for (const other of [Drop, HelpButton, ProgressBar]) void other.preload();
   return Playing;
 }
 
@@ -132,8 +132,8 @@ export function Gallery({ notice }: { notice?: string }) {
           <ProgressBar />
         </div>
         <p className={styles.credit}>
-          Read <a href="stories/">the stories</a> as pages. The topologies are drawn with{' '}
-          <a href="https://reactflow.dev">React Flow</a>.
+          Read <a href="stories/">the stories</a> as pages, or <a href="docs/">the manual</a>. The topologies
+          are drawn with <a href="https://reactflow.dev">React Flow</a>.
         </p>
       </main>
     </div>

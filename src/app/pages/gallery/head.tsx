@@ -4,7 +4,7 @@ import { BrandMark } from '../shell/brand-mark';
 import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './gallery.module.css';
-import { Drop } from './lazy-components';
+import { Drop, HelpButton } from './lazy-components';
 
 /** It stays visible while the page scrolls, and so do its notices. */
 export function Head({ children }: { children: ReactNode }) {
@@ -13,6 +13,9 @@ export function Head({ children }: { children: ReactNode }) {
       <BrandMark />
       <span className={styles.brand}>Faultline</span>
       {children}
+      <span className={styles.help}>
+        <HelpButton />
+      </span>
       <ThemeButton />
       <Drop />
       <div className={styles.notices}>

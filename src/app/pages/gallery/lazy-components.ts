@@ -9,6 +9,11 @@ export const Drop = lazyComponent(
   async () => (await import('../running')).Drop,
   NO_FALLBACK,
 );
+export const HelpButton = lazyComponent(
+  'Help',
+  async () => (await import('../running')).HelpButton,
+  NO_FALLBACK,
+);
 export const ProgressBar = lazyComponent(
   'Your progress',
   async () => (await import('../running')).ProgressBar,

@@ -3,6 +3,7 @@ import { CODE_LAB } from '../../../scenario/system/types';
 import type { MenuGroup, MenuItem } from '../../../ui/menu';
 import { compareCommands } from '../../features/compare/compare-commands';
 import { EXPORTS, isOffered } from '../../features/export/export-list';
+import { helpMenu } from '../../features/help/help-menu';
 import { editCopy } from '../../features/open-system/edit-copy';
 import { shareMoment } from '../../features/share/actions';
 import { isRegularLab } from '../../features/share/title';
@@ -86,11 +87,10 @@ export function talkGroups(): MenuGroup[] {
 }
 
 export function helpGroups(): MenuGroup[] {
-  const items = [
-    item('Commands', openPalette, shortcutOf('palette')),
+  return helpMenu([
+    { ...item('Commands', openPalette, shortcutOf('palette')), note: 'also searches the manual' },
     item('Keyboard shortcuts', openHelp, '?'),
     item('Glossary', openGlossary),
     item(currentTheme() === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme),
-  ];
-  return [{ title: `Faultline ${String(import.meta.env.VERSION)}`, items }];
+  ]);
 }

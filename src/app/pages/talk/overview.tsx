@@ -8,6 +8,7 @@ import { slideTitle } from '../../features/talk/slide-title';
 import { keepTalk } from '../../features/talk/store';
 import { TALKS_PATH } from '../../state/talks';
 import { Drop } from '../gallery/drop';
+import { HelpButton } from '../shell/help-button';
 import { Notices } from '../shell/notices';
 import styles from './overview.module.css';
 
@@ -43,6 +44,7 @@ export function Overview({ talk, present }: { talk: Talk; present: (index: numbe
           Present
         </Button>
         <KeepButton talk={talk} />
+        <HelpButton />
         <span>{counted(talk.slides.length, 'slide')}</span>
       </div>
       <ol aria-label="Slides">

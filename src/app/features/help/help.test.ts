@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import headings from 'virtual:manual-headings';
+import { expect, it } from 'vitest';
+import { findHeadings } from './find-headings';
+import { manualCommands } from './manual-commands';
+import { topicsOf } from './topics';
+
+const routes = [...readFileSync('src/app/app.tsx', 'utf8').matchAll(/<Route path="(\/\w*)[/"]/g)].map(
+  ([, route]) => route,
+);
+
+it('every route has help of its own', () => {
+  expect(routes).toEqual(expect.arrayContaining(['/', '/build', '/class']));
+  for (const route of routes) expect(topicsOf(route)[0], route).not.toEqual(topicsOf('/retries')[0]);
+  expect(topicsOf('/code/echo')).toEqual(topicsOf('/code'));
+});
+
+it('help leads only to headings that the manual has', () => {
+  const topics = [...routes, '/raft', '/retries', '/constructor'].flatMap(topicsOf);
+  expect(topics.filter((topic) => !headings.some(({ path }) => path === topic.path))).toEqual([]);
+});
+
+it('the palette finds every heading by its text', () => {
+  expect(headings.length).toBeGreaterThan(100);
+  expect(headings.filter(({ title, path }) => !manualCommands(title).some(({ id }) => id === path))).toEqual(
+    [],
+  );
+});
+
+it.each([
+  ['how do I save videos?', ['Save a video']],
+  ['vid', ['Save a video']],
+  ['limits', ['Limits', 'Limits of size']],
+  ['talk limits', ['Limits']],
+  ['talk', []],
+  ['save s9', []],
+  ['(', []],
+])('“%s” finds %j', (query, titles) => {
+  const some = [
+    { title: 'Save a video', page: 'Talks' },
+    { title: 'Limits of size', page: 'Models' },
+    { title: 'Limits', page: 'Talks' },
+  ];
+  expect(findHeadings(some, query).map(({ title }) => title)).toEqual(titles);
+});
