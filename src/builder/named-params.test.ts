@@ -1,4 +1,5 @@
 /** Every parameter that the palette or the skill names exists. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { isListed, PALETTE } from '../scenario/cards/palette';
 import { builtIn } from '../scenario/model/parts';
@@ -12,17 +13,18 @@ it.each(PALETTE)('$id names only parameters of its kind', ({ kind, params, main,
 });
 
 it('has in each row of the skill only parameters of that kind', () => {
-  const rows = [...writeSkill(builtIn).matchAll(/^[^|\n]+\|([\w-]+)\|\{.*\}\|(.*)\|(.*)$/gm)];
+  const rows = [...writeSkill(builtIn).matchAll(/^[^|\n]+\|([\w-]+)\|\{.*\}\|(.*)$/gm)];
   expect(rows).toHaveLength(PALETTE.length);
-  for (const [, kind, further, references] of rows) {
-    const names = [...(further.match(/\w+/g) ?? []), ...(references.match(/(?<=`)\w+(?=`)/g) ?? [])];
+  for (const [, kind, references] of rows) {
+    const names = references.match(/(?<=`)\w+(?=`)/g) ?? [];
     expect(paramsOf(kind), kind).toEqual(expect.arrayContaining(names));
   }
 });
 
-it('names in the text of the skill only parameters of the palette, and these other words', () => {
+it('names in the skill and its page of estimates only parameters of the palette, and these other words', () => {
   const known = PALETTE.flatMap(({ kind }) => paramsOf(kind));
-  const words = new Set(writeSkill(builtIn).match(/(?<=`)[a-z]\w*(?=`)/g));
-  const others = 'faultline harmed recording nodes params database count depends_on guessed leastConnections';
+  const text = writeSkill(builtIn) + readFileSync('docs/reference/estimates.md', 'utf8');
+  const words = new Set(text.match(/(?<=`)[a-z]\w*(?=`)/g));
+  const others = 'faultline harmed nodes params database count depends_on guessed leastConnections';
   expect([...words].filter((word) => !known.includes(word) && !others.split(' ').includes(word))).toEqual([]);
 });

@@ -3,10 +3,8 @@
  * shipped as `SKILL.md`. Parts and settings come from the palette.
  */
 import type { ParamValues } from '../kernel/shared/params';
-import { LIMITS } from '../scenario/formats/scenarios/schema';
-import { MANAGEABLE, PALETTE, partById, type Part } from '../scenario/cards/palette';
-import type { Kinds } from './kinds';
-import { describeModel } from './skill-model';
+import { PALETTE, partById, type Part } from '../scenario/cards/palette';
+import { valuesOf, type Kinds } from './kinds';
 
 /** The references of each part that has any, and what the part stands for. */
 const WIRING: Readonly<Partial<Record<string, string>>> = {
@@ -33,12 +31,9 @@ const WIRING: Readonly<Partial<Record<string, string>>> = {
   topic: 'none. Kafka',
 };
 
-function rowOf({ id, kind, params, main, count }: Part): string {
+function rowOf({ id, kind, params, count }: Part): string {
   const members = count === undefined ? '' : ` (count ${count})`;
-  // The other services have the further settings of the first.
-  const isTold = kind === 'service' && id !== kind;
-  const further = isTold ? [] : main.filter((name) => !(name in params));
-  return [id + members, kind, JSON.stringify(params), further.join(' '), WIRING[id] ?? 'none'].join('|');
+  return [id + members, kind, JSON.stringify(params), WIRING[id] ?? 'none'].join('|');
 }
 
 function exampleNode(
@@ -64,19 +59,20 @@ const EXAMPLE = [
   exampleNode('mailer', 'worker', { takesFrom: 'jobs' }, []),
 ];
 
-const DATABASES = [
+const REPLICATED = [
   exampleNode('db', 'replica-router', { replicas: 'db-replicas' }, []),
   exampleNode('db-replicas', 'replica', { witness: 'db-witness' }, [], 3),
   exampleNode('db-witness', 'witness', { replicas: 'db-replicas' }, []),
-  exampleNode('orders', 'shard-router', { shards: 'orders-shards' }, []),
-  exampleNode('orders-shards', 'shard', { planner: 'orders-planner' }, [], 4),
-  exampleNode('orders-planner', 'shard-planner', { shards: 'orders-shards' }, []),
 ];
 
-/** @param kinds those of the palette must be loaded */
-export const writeSkill = (kinds: Kinds): string => `${USAGE}\n\n${describeModel(kinds)}\n\n${CAVEATS}`;
+/** The value that a component has when it is written as its row says. */
+export function paletteValue(kinds: Kinds, id: string, param: string): string {
+  const { kind = '', params } = partById(id) ?? {};
+  return String(valuesOf(kinds, { id, kind, at: [0, 0], params: { ...params } })[param]);
+}
 
-const USAGE = `---
+/** @param kinds those of the palette must be loaded */
+export const writeSkill = (kinds: Kinds): string => `---
 name: faultline
 description: Simulates a distributed system under crashes, slowdowns and more load. Use it to find the weakest component of a system from its code, compose file or README, and to get a link that shows the failure.
 ---
@@ -94,8 +90,8 @@ ${EXAMPLE.join(',\n')}]}
 \`\`\`
 
 2. **Run** it without faults. Fix each error, warning and failed request.
-3. **Report**: it crashes, kills and slows (5 times slower) each component and takes each zone down, for 30 s each, finds the capacity and bottleneck, and tests fixes. In a group it hits the primary or the busiest instance. \`harmed\` is the share of those 30 s of requests that fail or are slower than \`--limit\` (the SLO's latency, or else twice the baseline p99). Write the real rates: it scales heavy systems down itself.
-4. **Link**: give the user the link of the worst failure. With \`--json\` it is \`failures[0].link\`; where that is null, \`recording\` names a file to drop on the page.
+3. **Report**: it breaks each component and zone, finds the capacity, and tests fixes. In its JSON, \`harmed\` means failed or slow.
+4. **Link**: give the user the link or recording of the first failure, which is the worst.
 
 \`\`\`sh
 faultline run system.json --until 20s
@@ -105,37 +101,52 @@ faultline run system.json --input "10s..20s crash db" --set api.retry=true --lin
 faultline run system.json --help
 \`\`\`
 
-Beside \`nodes\`, \`"slo":{"successPercent":99.9,"latencyMs":200,"recoverySec":10}\` must hold again so soon after each failure. A backlog that keeps growing, or writes that keep being lost, also fail it. \`report --check\` exits with 1 on a miss.
-
-The last command lists all settings and faults. Links need the playground: \`npm start\` in the checkout, or \`faultline\` alone in the package. \`--base\` names a hosted one.
+The last command lists all faults and further params, such as \`retry\`, \`breaker\`, \`standby\` and \`waitsFor\`. Links need the playground: \`npm start\` in the checkout, or \`faultline\` alone in the package.
 
 ## Components
 
 Copy the params of a row, change what you know, and add its references to \`params\`.
 
-part|kind|params|further params|references
--|-|-|-|-
+part|kind|params|references
+-|-|-|-
 ${PALETTE.map(rowOf).join('\n')}
 
 - A service or worker calls \`calls\` (other services; also \`callsOnRead\`, \`callsOnWrite\`), then \`data\` (cache first, and stores), and after a write \`events\` (queues, topics). These take several ids, with spaces between. Calls go one after the other.
 - A failed call fails the request, unless it is optional or goes to a cache. Redis that holds sessions or data is a \`database\` with times of 1 ms.
 - With a \`count\`, \`"zone":["a","b","c"]\` spreads the instances over zones. Give routers and witnesses none. The roles of one server share a zone, such as \`"zone":"host1"\`.
-- \`"managed":true\` beside \`params\` marks what a provider runs redundantly: it has no count or zone, and the report does not break it. It fits ${MANAGEABLE.map(({ id }) => id).join(', ')}.
+- \`"managed":true\` beside \`params\` marks what a provider runs redundantly: it has no count or zone, and the report does not break it.
 - Beside \`params\`, \`"callSettings":{"ads":{"optional":true,"share":0.3,"timeoutMs":200,"sideBySide":true}}\` changes the call to ads. With \`"routing":{"ads":{"share":0.4}}\` a balancer sends 40 % to ads, and the rest to its \`servers\`.
-- \`count\` makes a group: api1, api2. At most ${LIMITS.nodes} instances in all. A \`database\` with a count is separate databases.
-- \`workers\` is the concurrency: threads, processes or connections. \`serviceTimeMs\` is only an instance's own work.
+- \`count\` makes a group: api1, api2. A \`database\` with a count is separate databases.
 - Draw request paths, not \`depends_on\`. Calls must form no cycle. Workers get work only from \`events\`, so only from writes.
 - List in \`guessed\` each param that no source gave you, and \`count\`. The report varies them.
 
 A replicated or sharded database is three nodes. Callers and the report use the router's id, so give it the database's name:
 
 \`\`\`json
-[${DATABASES.join(',\n')}]
-\`\`\``;
+[${REPLICATED.join(',\n')}]
+\`\`\`
 
-const CAVEATS = `## What it cannot tell
+## Use real sizes
+
+The rows suit about 60 req/s. Set the real rates, times, pools, queues and key counts: the report scales heavy systems down itself.
+
+- \`workers\` is threads, processes or connections. \`serviceTimeMs\` is only own work, but a worker is also held during its calls. For Node.js or Go, set 100 workers or more, and \`cores\`.
+- Set the real timeouts. A crashed callee holds a worker for \`downstreamTimeoutMs\` (${paletteValue(kinds, 'service', 'downstreamTimeoutMs')}).
+- Set a topic's \`window\` (${paletteValue(kinds, 'topic', 'window')}) above its consumers' \`workers\`. Each instance gets every message, unless it has \`"sharesTopics":true\`.
+- For synchronous replicas, set \`"waitsFor":"some","shipEveryMs":0\`. A primary serves no reads by default.
+- \`limiterLimit\` counts per instance and ${paletteValue(kinds, 'limiter', 'limitPer')}.
+
+## What it cannot tell
 
 - How fast the real system is. Its loads follow from your numbers: call them guesses, and say what the report wants measured first.
 - Bugs, locks, query plans, memory, full disks, TCP, DNS, or shared machines. Nothing restarts a crashed node.
 - A report tries no combined failures and no network faults. \`--input\` does.
+
+## Manual
+
+In the checkout, or in \`node_modules/faultline/\`:
+
+- \`docs/reference/estimates.md\`: predict a report on paper
+- \`docs/reference/system-files.md\`: the file format
+- \`docs/how-to/read-a-resilience-report.md\`: verdicts and SLOs
 `;

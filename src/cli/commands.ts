@@ -239,7 +239,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     ...NOTHING,
     summary: 'Print the instructions for a coding assistant.',
     details: [
-      'They say how to describe a system, predict and get its report, and link to it. Assistants look for it in folders such as .agents/skills/.',
+      'They say how to describe a system, get its report, and link to it. Assistants look for it in folders such as .agents/skills/.',
     ],
     options: [],
     examples: ['', '> .agents/skills/faultline/SKILL.md'],

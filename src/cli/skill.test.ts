@@ -2,6 +2,7 @@
  * Does all that the skill says.
  * @module-tag slow
  */
+import { existsSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { PALETTE } from '../scenario/cards/palette';
 import type { RunResult } from '../library/types';
@@ -24,18 +25,24 @@ function nodeOf(id: string, part: string, references: object = {}, fields: objec
 const snippet = (name: string): object =>
   JSON.parse(`{${new RegExp(`\`("${name}":.*?)\``).exec(skill)?.[1] ?? 'missing'}}`) as object;
 
-it('has under 14 KB, no setting that the kinds lack, and no command that could fetch a package', () => {
-  expect(Buffer.byteLength(skill)).toBeLessThan(14_000);
+it('has under 8.5 kB, no setting that the kinds lack, and no command that could fetch a package', () => {
+  expect(Buffer.byteLength(skill)).toBeLessThan(8_500);
   expect(skill).not.toMatch(/undefined|NaN/);
   expect(skill).toMatch(/^---\nname: faultline\ndescription: .+\n---\n/);
   expect(skill.match(/npx \S+/g)).toEqual(['npx --no-install']);
 });
 
-it('has an example of a replicated and a sharded database that runs without a warning', async () => {
+it('points to pages of the manual that exist', () => {
+  const paths = skill.match(/docs\/[\w/-]+\.md/g) ?? [];
+  expect(paths).not.toEqual([]);
+  expect(paths.filter((path) => !existsSync(path))).toEqual([]);
+});
+
+it('has an example of a replicated database that runs without a warning', async () => {
   const databases = JSON.parse(/```json\n(\[.*?)\n```/s.exec(skill)?.[1] ?? '') as object[];
   const callers = [
     nodeOf('users', 'clients', { to: 'api', ratePerSec: 15 }),
-    nodeOf('api', 'service', { data: 'db orders' }),
+    nodeOf('api', 'service', { data: 'db' }),
   ];
   const file = fileOf('databases.json', JSON.stringify({ nodes: [...callers, ...databases] }));
   const { out, err } = await sim('run', file, '--until', '5s', '--json');

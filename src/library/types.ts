@@ -218,7 +218,7 @@ export interface SearchResult {
 }
 
 export type SimulateOptions = {
-  /** An id such as `counter`, or a number from 1 to 10. */
+  /** An id such as `counter`, or the number of the exercise. */
   exercise: string | number;
   /** The number of runs, or a range such as `101..200`. By default 100, in three exercises 10. */
   seeds?: number | string;
