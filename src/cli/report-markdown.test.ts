@@ -96,6 +96,7 @@ it('names the applied fixes, and the work that has not ended', async () => {
 it('states the assumptions and the incidents, with what the user typed as text', async () => {
   const markdown = await markdownWith({});
   const html = render(markdown);
+  expect(markdown).toMatch(/in Faultline \d+\.\d+\.\d+,/);
   expect(html.match(/(?<=<h\d>).*(?=<\/h)/g)).toEqual([
     `Resilience: ${asHtml(NASTY.replaceAll('\n', ' '))}`,
     ...['Single points of failure', 'Best fixes', 'Single failures', 'Capacity', 'The model'],

@@ -65,7 +65,7 @@ export async function reportMarkdown(kinds: Kinds, document: ReportDocument): Pr
     formatCapacity(report, replays),
     formatGuesses(guesses),
     '### The model',
-    'All results come from a simulation of this model in Faultline, and not from measuring the real system.',
+    `All results come from a simulation of this model in Faultline ${String(import.meta.env.VERSION)}, and not from measuring the real system.`,
     formatCodeBlock('mermaid', diagram),
     formatAssumptions(kinds, document),
     formatMethod(report),
