@@ -1,6 +1,7 @@
 /** Tests the package as users have it: installed in an empty folder, without the checkout. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -118,6 +119,34 @@ async function tryFilesOf(page: string, address: string): Promise<void> {
   expect(await (await fetch(new URL(picture, story.url))).text()).toMatch(/<svg[^]*<\/svg>\s*$/);
 }
 
+async function tryServingIn(folder: string): Promise<void> {
+  const main = join(folder, 'node_modules', 'faultline', 'package', 'cli', 'main.js');
+  const server = spawn(process.execPath, [main, '--no-open'], { cwd: folder });
+  try {
+    const address = await new Promise<string>((resolve) => {
+      server.stdout.on('data', (said: Buffer) => {
+        const found = /http:\S+/.exec(said.toString());
+        if (found) resolve(found[0]);
+      });
+    });
+    const page = await fetch(address);
+    expect(await page.text()).toContain('<title>Faultline</title>');
+    expect((await fetch(`${address}no-such-file`)).status).toBe(404);
+    expect(await (await fetch(`${address}docs`)).text()).toContain('Faultline manual');
+    await tryFilesOf(join(dirname(main), '..', 'page'), address);
+  } finally {
+    server.kill();
+  }
+}
+
+function tryReleasedDocsIn(folder: string): void {
+  const require = createRequire(join(folder, 'main.js'));
+  const paths = readFileSync(join(import.meta.dirname, 'testing/released-docs.txt'), 'utf8')
+    .trim()
+    .split('\n');
+  for (const path of paths) expect(() => require.resolve(`faultline/${path}`)).not.toThrow();
+}
+
 const here = (): unknown =>
   JSON.parse(
     execFileSync(process.execPath, [join(ROOT, 'src', 'tools', 'sim.mjs'), ...RUN], { encoding: 'utf8' }),
@@ -147,28 +176,15 @@ describe('the package', () => {
         /quickjs-wasi \d[^]*Fabrice Bellard[^]*wasi-libc[^]*Rich Felker[^]*Nuxi[^]*sucrase \d/,
       );
 
-    const main = join(folder, 'node_modules', 'faultline', 'package', 'cli', 'main.js');
-    const server = spawn(process.execPath, [main, '--no-open'], { cwd: folder });
-    try {
-      const address = await new Promise<string>((resolve) => {
-        server.stdout.on('data', (said: Buffer) => {
-          const found = /http:\S+/.exec(said.toString());
-          if (found) resolve(found[0]);
-        });
-      });
-      const page = await fetch(address);
-      expect(await page.text()).toContain('<title>Faultline</title>');
-      expect((await fetch(`${address}no-such-file`)).status).toBe(404);
-      await tryFilesOf(join(dirname(main), '..', 'page'), address);
-    } finally {
-      server.kill();
-    }
+    tryReleasedDocsIn(folder);
+    await tryServingIn(folder);
   });
 
-  it.runIf(process.env.FAULTLINE_LONG !== undefined)('is made from a git address too', () => {
+  it.runIf(process.env.FAULTLINE_LONG !== undefined)('is made from a git address too', async () => {
     const folder = emptyFolder();
     npm(folder, 'install', '--allow-git=root', `git+${pathToFileURL(ROOT).href}`);
     expect(tryIn(folder)).toEqual({ packages: ['faultline'], run: here() });
     tryExampleIn(folder);
+    await tryServingIn(folder);
   });
 });
