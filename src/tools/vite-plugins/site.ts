@@ -92,7 +92,7 @@ function llmsText(cards: readonly { id: string; title: string; summary: string }
     `# ${FRONT_PAGE.title}`,
     `> ${FRONT_PAGE.text}`,
     '## Instructions',
-    `- [Skill](${root}SKILL.md): How to describe a system, predict and get its resilience report, and link to a failure.`,
+    `- [Skill](${root}SKILL.md): How to describe a system, get its resilience report, and link to a failure.`,
     '## Stories',
     cards.map(({ id, title, summary }) => `- [${title}](${root}${storyPath(id)}): ${summary}\n`).join(''),
   ].join('\n\n');

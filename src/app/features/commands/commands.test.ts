@@ -194,14 +194,22 @@ describe('keys', () => {
 
 describe('finding commands', () => {
   const found = (text: string): string[] =>
-    findCommands(allCommands(stateWith(), nobody), text).flatMap(({ commands }) =>
-      commands.map(({ title, context }) => `${title} ${context ?? ''}`.trim()),
-    );
+    findCommands(allCommands(stateWith(), nobody), text)
+      .filter(({ title }) => title !== 'Manual')
+      .flatMap(({ commands }) => commands.map(({ title, context }) => `${title} ${context ?? ''}`.trim()));
 
   it('shows what is of general use before anything is typed', () => {
     const groups = findCommands(allCommands(stateWith(), nobody), ' ').map(({ title }) => title);
     expect(groups.slice(0, 2)).toEqual(['Time', 'System']);
     expect(groups).not.toContain('Nodes');
+  });
+
+  it('finds headings of the manual, but ranks a command or lab of that name first', () => {
+    const groups = (text: string) =>
+      findCommands(allCommands(stateWith(), nobody), text).map(({ title }) => title);
+    expect(groups('github pages')[0]).toBe('Manual');
+    for (const text of ['crash', 'partition', 'compare', 'reset', 'settings', 'raft', 'present', 'latency'])
+      expect(groups(text).indexOf('Manual'), text).toBeGreaterThan(0);
   });
 
   it('finds an action with its node, in either order', () => {

@@ -156,7 +156,7 @@ function RowLabels({
     <>
       <span className={styles.name} style={{ width: nameW }} data-tall={cellH >= 56 || undefined}>
         {frame.columns.includes(name) ? (
-          <NodeLabel id={name} hasRole={false} isRoomy={false} />
+          <NodeLabel id={name} hasRole={false} width={layout.nameW} />
         ) : (
           <b>{name}</b>
         )}
