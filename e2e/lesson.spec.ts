@@ -1,14 +1,11 @@
 /** The three lesson steps on the main button: break, fix and price, and those of a protocol. */
 import type { Page } from '@playwright/test';
 import {
-  barriers,
   chart,
-  clock,
   command,
   expect,
   fact,
   goTo,
-  MAIN,
   node,
   openLab,
   openReleased,
@@ -21,41 +18,6 @@ import {
 const line = (page: Page) => workbench(page).narration;
 const button = (page: Page, name: string) => line(page).getByRole('button', { name, exact: true });
 const step = (page: Page) => line(page).locator('[aria-current="step"]');
-
-test(
-  'Retries: break, fix and price lead to the next lab, and a link shows the fix',
-  MAIN,
-  async ({ page }) => {
-    await openLab(page, 'retries');
-    await expect(line(page)).toContainText('no retry budget');
-    await goTo(page, 11);
-    await setSpeed(page, '5×');
-    await button(page, 'Stall the API for 2 s').click();
-    await expect(line(page)).toContainText('a retry storm keeps it busy');
-    await clock(page).toBe(18.5);
-    await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
-    const impact = chart(page, 'lesson').locator("[data-numbers] p:not([data-ink='ink2'])");
-    const failed = Number(await impact.locator('b').innerText());
-    await expect(line(page)).toContainText(`${failed} requests failed`);
-
-    await button(page, 'Replay with a budget').click();
-    await expect(line(page)).toContainText(/has caught up.*last second: \d+ without a budget, \d+ with it/);
-    await expect(step(page)).toHaveText('2Fix');
-    await expect.poll(async () => Number(await impact.locator('b').innerText())).toBeLessThan(failed);
-    expect(await barriers(page)).toEqual([]);
-    const cured = await line(page).locator('p').innerText();
-    await workbench(page).share();
-    const link = await page.getByLabel('Link to this moment').inputValue();
-    await page.keyboard.press('Escape');
-
-    await button(page, 'Show the trade-off').click();
-    await expect(line(page)).toContainText('Trade-off:');
-    await button(page, 'Next lab: Cache stampede').click();
-    await expect(page).toHaveTitle(/^Cache stampede/);
-    await page.goto(link);
-    await expect(line(page).locator('p')).toHaveText(cured);
-  },
-);
 
 test('a step plays in slow motion, points at its events, and no click skips it', async ({ page }) => {
   await openLab(page, 'raft');

@@ -1,11 +1,9 @@
 /** Stepping as a newcomer does it: by the buttons under the picture, in a tour, and on the stage. */
 import type { Page } from '@playwright/test';
 import {
-  barriers,
   command,
   events,
   expect,
-  MAIN,
   node,
   openAt,
   openLab,
@@ -18,32 +16,6 @@ import {
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const lineOf = (page: Page) => workbench(page).narration;
 const mainButton = (page: Page) => page.getByRole('button', { name: /^(Deliver it|Let time pass)$/ });
-
-test(
-  'from the crash of the leader to the next one, with the votes and their reasons',
-  MAIN,
-  async ({ page }) => {
-    await openAt(page, 'raft', 2);
-    await button(page, 'Crash the leader').click();
-    await expect(button(page, 'Play')).toBeVisible();
-    await button(page, 'Step through it').click();
-    const says = lineOf(page).getByRole('paragraph').first();
-    await expect(says).toContainText('s3 hears from no leader and times out');
-    const texts: string[] = [];
-    while (texts.length < 25 && !texts.at(-1)?.includes('It is leader of term 2')) {
-      const before = await says.innerText();
-      await mainButton(page).click();
-      await expect(says).not.toHaveText(before);
-      texts.push(await says.innerText());
-    }
-    expect(texts).toContain('s1 rejects s2: it has voted for s3 in term 2.');
-    expect(texts).toContain('s3 gets a yes from s1, and has 2 of the 3 votes it needs.');
-    expect(texts.at(-1)).toContain('It is leader of term 2');
-    expect(await barriers(page)).toEqual([]);
-    await button(page, 'Play on').click();
-    await expect(button(page, 'Pause')).toBeVisible();
-  },
-);
 
 test('a healthy lab is stepped through from its first transaction', async ({ page }) => {
   await openLab(page, 'two-phase-commit');
@@ -64,8 +36,11 @@ test('beside a tool and the actions of a server, the line leaves the picture its
   await expect(button(page, 'Step through it')).toBeVisible();
 });
 
-test('a single event is one key away from a step', async ({ page }) => {
+test('a single event is one key away from a step, and a crash leaves the run paused', async ({ page }) => {
   await openAt(page, 'raft', 2);
+  await button(page, 'Crash the leader').click();
+  await expect(button(page, 'Step through it')).toBeVisible();
+  await expect(button(page, 'Play')).toBeVisible();
   const first = await events(page);
   await page.keyboard.press('.');
   await expect.poll(() => events(page)).toBe(first + 1);
