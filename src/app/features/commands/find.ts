@@ -24,8 +24,8 @@ const MAX_LAB_RESULTS = 5;
 /** The score of the best lab's variant whose whole title was typed: above the experiments that mention it. */
 const EXACT_VARIANT_SCORE = 0.85;
 
-/** Headings of the manual rank below the best lab, but above a command whose letters only match here and there. */
-const MANUAL_SHARE = 0.9;
+/** Headings rank below a command or lab of that name, and just above the lab search, which guesses at typos. */
+const MANUAL_FACTOR = 1.05;
 
 export interface CommandGroup {
   title: string;
@@ -57,7 +57,7 @@ export function findCommands(commands: readonly Command[], text: string): Comman
   const scored = textScores
     .map(({ command, score }) => ({ command, score: Math.max(score, labScoreById.get(command.id) ?? 0) }))
     .concat(variantResults(hits, query))
-    .concat(headings.map((command) => ({ command, score: maxLabScore * MANUAL_SHARE })))
+    .concat(headings.map((command) => ({ command, score: maxLabScore * MANUAL_FACTOR })))
     .sort((a, b) => b.score - a.score);
   const threshold = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * MIN_RELATIVE_SCORE);
   const found = scored.filter(

@@ -6,6 +6,7 @@ import type { Edit } from '../../../builder/settle';
 import type { Scenario } from '../../../scenario/system/types';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
+import { HelpButton } from '../shell/help-button';
 import styles from './builder.module.css';
 import { Canvas } from './canvas';
 import { clearInteraction, BuilderContext, useBuilder, useInteraction, type BuilderApi } from './context';
@@ -81,6 +82,11 @@ export function Builder({
       <div className={styles.builder}>
         <TopBar {...topBarProps} history={history} />
         <main className={styles.body}>
+          {builder.isPhone && (
+            <div className={styles.phoneHelp}>
+              <HelpButton />
+            </div>
+          )}
           <Palette />
           <div className={styles.middle}>
             {banner && <div className={styles.banner}>{banner}</div>}

@@ -46,7 +46,7 @@ export function TopBar({ title, actions, onRun, history: { undo, redo } }: BarPr
       />
       {!isPhone && <span className={bar.rule} />}
       {actions}
-      <HelpButton />
+      {!isPhone && <HelpButton />}
       {onRun && (
         <span className={styles.run}>
           <Button

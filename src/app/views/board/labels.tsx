@@ -155,11 +155,7 @@ function RowLabels({
   return (
     <>
       <span className={styles.name} style={{ width: nameW }} data-tall={cellH >= 56 || undefined}>
-        {frame.columns.includes(name) ? (
-          <NodeLabel id={name} hasRole={false} width={layout.nameW} />
-        ) : (
-          <b>{name}</b>
-        )}
+        {frame.columns.includes(name) ? <NodeLabel id={name} hasRole={false} width={0} /> : <b>{name}</b>}
         {by !== undefined && <small>{by}</small>}
       </span>
       <span className={styles.values} style={{ width: valueW }}>
