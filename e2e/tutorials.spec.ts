@@ -224,9 +224,6 @@ if (REDO_PICTURES)
     await page.clock.install();
     await openLab(page, 'circuit-breaker/variant/count-window');
     await goTo(page, 15);
-    // A page that has seen slow frames draws no messages. A reload forgets them, and keeps the run paused.
-    await page.reload();
-    await clock(page).toBe(15);
     await expect(shell.machine).toBeVisible();
     await page.clock.pauseAt(Date.now() + 10_000);
     await shell.play.click();
