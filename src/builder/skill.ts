@@ -71,8 +71,7 @@ export function paletteValue(kinds: Kinds, id: string, param: string): string {
   return String(valuesOf(kinds, { id, kind, at: [0, 0], params: { ...params } })[param]);
 }
 
-/** @param kinds those of the palette must be loaded */
-export const writeSkill = (kinds: Kinds): string => `---
+const BASICS = `---
 name: faultline
 description: Simulates a distributed system under crashes, slowdowns and more load. Use it to find the weakest component of a system from its code, compose file or README, and to get a link that shows the failure.
 ---
@@ -125,7 +124,10 @@ A replicated or sharded database is three nodes. Callers and the report use the 
 \`\`\`json
 [${REPLICATED.join(',\n')}]
 \`\`\`
+`;
 
+/** @param kinds those of the palette must be loaded */
+export const writeSkill = (kinds: Kinds): string => `${BASICS}
 ## Use real sizes
 
 The rows suit about 60 req/s. Set the real rates, times, pools, queues and key counts: the report scales heavy systems down itself.
