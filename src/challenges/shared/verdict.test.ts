@@ -175,7 +175,8 @@ it('a missed target names its run, its time and its cause', async () => {
 
 describe('an own challenge', () => {
   it('the example of the manual is read as Windows saves it, and its reference holds', async () => {
-    const text = /```json\n(.*?)```/s.exec(readFileSync('docs/how-to/design-challenges.md', 'utf8'))?.[1] ?? '';
+    const text =
+      /```json\n(.*?)```/s.exec(readFileSync('docs/how-to/design-challenges.md', 'utf8'))?.[1] ?? '';
     const read = readChallenge('a.json', Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le'));
     if (!read.ok) throw new Error(read.problem);
     expect((await judged(read.value, drawn(read.value), 3)).held).toBe(3);

@@ -180,7 +180,8 @@ describe('operations', () => {
 
   it('the example of the manual takes what the manual says', () => {
     const [, json = ''] =
-      /## Operations[^]*?```json\n([^`]+)```/.exec(readFileSync('docs/reference/service-calls.md', 'utf8')) ?? [];
+      /## Operations[^]*?```json\n([^`]+)```/.exec(readFileSync('docs/reference/service-calls.md', 'utf8')) ??
+      [];
     const api = service('api', 0, {}, JSON.parse(json) as ScenarioNode);
     const { quantile } = run([
       clients({ operation: 'item' }),
