@@ -154,11 +154,12 @@ test('give a talk', ({ page }) =>
     await step(6, type('Failing fast'), click);
     await expect(page.getByRole('list', { name: 'Slides' }).getByRole('listitem')).toHaveCount(3);
     const popup = page.waitForEvent('popup');
-    await step(7, click, click, (_, name) => heading(page, name).click());
+    await step(7, click, click);
     const notes = await popup;
     await standsAt(1);
     await step(8, key);
     await standsAt(2);
+    await expect(page.getByRole('group', { name: 'Controls' })).toHaveCSS('opacity', '0');
     await expect(notes.getByRole('region', { name: 'Notes' })).toContainText('Ask who has seen this');
     await expect(notes.getByText('Next: A breaker fails fast.')).toBeVisible();
     await notes.close();

@@ -53,6 +53,11 @@ export function Controls({
       className={classes(styles.controls, !isShown && !isTouch && styles.faded)}
       role="group"
       aria-label="Controls"
+      onClick={({ detail, currentTarget }) => {
+        // A clicked button would show its focus at the remote's next key, and keep the controls from fading.
+        if (detail > 0 && currentTarget.contains(document.activeElement))
+          stage.current?.focus({ preventScroll: true });
+      }}
     >
       <Notices />
       <span className={styles.keys}>
