@@ -3,6 +3,7 @@ import { findHeadings } from '../../../../app/features/help/find-headings';
 import type { Heading } from './read';
 
 const MAX_RESULTS = 12;
+const OVERVIEWS = ['docs/', 'docs/reference/patterns/', 'glossary/'];
 
 /** The theme that was chosen in the playground, whose own store would bring React. */
 function storedTheme(): string {
@@ -42,7 +43,11 @@ function startSearch(headings: readonly Heading[], root: URL): void {
   const update = (): void => {
     const found = findHeadings(headings, field.value).slice(0, MAX_RESULTS);
     results.replaceChildren(...found.map((heading) => resultLink(heading, root)));
-    if (found.length === 0 && field.value.trim() !== '') results.append('No heading matches.');
+    if (found.length === 0 && field.value.trim() !== '')
+      results.append(
+        'No heading matches. Try a single word, or one of these:',
+        ...headings.filter(({ path }) => OVERVIEWS.includes(path)).map((one) => resultLink(one, root)),
+      );
   };
   field.addEventListener('input', update);
   // Safari gives a link no focus, so the results would close before the click.
