@@ -89,9 +89,9 @@ test('Help has the version and the glossary', async ({ page }) => {
   );
 });
 
-test('Help and Ctrl+K lead into the manual, with a run and without one', async ({ page, context }) => {
+test('Help and Ctrl+K lead into the manual, with a run and without one', async ({ page }) => {
   const opens = async (act: () => Promise<void>, address: RegExp): Promise<void> => {
-    const [tab] = await Promise.all([context.waitForEvent('page'), act()]);
+    const [tab] = await Promise.all([page.context().waitForEvent('page'), act()]);
     await expect(tab).toHaveURL(address);
     await expect(tab.getByRole('heading', { level: 1 })).toBeVisible();
     await tab.close();
