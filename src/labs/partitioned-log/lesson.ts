@@ -12,7 +12,7 @@ export const lesson: FixLesson = {
       cards: ['brokers', 'consumers', 'group', 'producers', 'results'],
       columns: [3, 2],
       opened: [
-        { id: 'brokers', asOne: true, high: 0.95, apart: 70 },
+        { id: 'brokers', asOne: true, high: 0.95, apart: 96 },
         { id: 'consumers', asOne: true, high: 1.9 },
         { id: 'group', high: 1.1 },
         { id: 'results', wide: 0.42 },
