@@ -36,7 +36,7 @@ export async function visitsOf(id: string, seed = 1): Promise<Visit[]> {
   const pick = <T>(from: readonly T[]): T => from[nextBelow(streams.words, offset, from.length)];
   const names = (nodes: typeof present): string => nodes.map((node) => node.id).join(',');
   const partition = (): string => {
-    const side = [...new Set([pick(drawn), pick(drawn)])];
+    const side = [...new Set([pick(drawn), pick(drawn)])].slice(0, present.length - 1);
     return `partition ${names(side)} | ${names(present.filter((node) => !side.includes(node)))}`;
   };
   const settings = extremesOf(lab)

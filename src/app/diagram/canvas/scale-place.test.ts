@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { labEntries, loadLab } from '../../../labs/index';
+import { loadLab } from '../../../labs/index';
 import { loadLesson } from '../../../labs/lessons';
+import { testedLabs } from '../../../labs/testing/open-lab';
 import { sessionOf } from '../../../labs/testing/runs';
 import { everyNth } from '../../../labs/testing/sample';
 import { describeRun } from '../../../frames/opened';
@@ -14,7 +15,7 @@ import { boxesOverlap } from '../../../drawing/geometry';
 import { placeScaleButtons } from './scale-place';
 import { scalableGroupOf } from './use-scale-places';
 
-it.each(everyNth(labEntries, 4))(
+it.each(everyNth(testedLabs, 4))(
   '+ and − stay in place and cover no card of the lab $id, at any size of its groups',
   async ({ id }) => {
     const lab = (await loadLab(id)) ?? expect.fail(id);
