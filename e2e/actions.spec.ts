@@ -138,9 +138,12 @@ test('by the buttons of the toolbar, by keys, by the palette, and by a knob @slo
 
   await inspect(page, 's1');
   await page.keyboard.press('x');
+  await expect(node(page, 's1')).toContainText('crashed');
   await heal.click();
   await expect(clip(page, 'Heal everything')).toBeAttached();
   await expect(heal).toBeDisabled();
+  // X acts on what the card shows, and the card follows one snapshot after the button.
+  await expect(node(page, 's1')).not.toContainText('crashed');
   await page.keyboard.press('x');
   await expect(node(page, 's1')).toContainText('crashed');
   await page.keyboard.press('x');
