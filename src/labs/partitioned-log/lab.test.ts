@@ -57,6 +57,23 @@ describe('the lab at rest', BUSY, () => {
   });
 });
 
+describe('switching between at-most-once and at-least-once', BUSY, () => {
+  it.each([1, 2, 3, 4, 5, 6])('keeps all invariants and processes each record once, with seed %i', (seed) => {
+    const switches = Array.from(
+      { length: 40 },
+      (_, i) => `${2000 + i * (170 + 60 * seed)}ms set consumers.commits ${i % 2 ? 'after' : 'before'}`,
+    );
+    const inputs = [...switches, `3s spike producers ${seed}x 4s`, '24s spike producers 0x 60s'];
+    // A consumer that exceeds its poll limit leaves the group, and at-most-once then skips records.
+    const knobs = { 'consumers.pollLimitMs': 60_000 };
+    const session = runFor(lab, 50, { seed, knobs, inputs });
+    const run = runViewOf(session);
+    expect(lab.invariants.map((id) => brokenSec(session, id))).toEqual([-1, -1, -1, -1]);
+    expect(run.count('results.effects')).toBe(run.count('requests.arrived'));
+    expect(run.count('results.repeats')).toBe(0);
+  });
+});
+
 describe('whatever goes wrong', BUSY, () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8])(
     'every acknowledged record takes effect, in order, and all copies agree in the end, with seed %i',

@@ -36,6 +36,8 @@ function commitPeriodMs({ commitEveryMs }: LogConsumerContext['params']): number
 }
 
 function commitDone(ctx: LogConsumerContext, state: LogConsumerState): void {
+  // During an at-most-once poll the position is behind the committed offset, which must not go back.
+  if (state.poll?.commitsFirst) return;
   if (ctx.params.commits === 'after' && !state.hangs) commit(ctx, state, state.readings);
 }
 

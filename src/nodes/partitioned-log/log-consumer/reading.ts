@@ -93,7 +93,13 @@ export function goOn(ctx: LogConsumerContext, state: LogConsumerState): void {
     const { offset, count } = ahead(reading.batches, reading.position, Infinity, ctx.params.pollRecords);
     if (count === 0) continue;
     state.turn = (state.turn + i + 1) % readings.length;
-    state.poll = { reading: reading.id, partition: reading.partition, from: reading.position, upTo: offset };
+    state.poll = {
+      reading: reading.id,
+      partition: reading.partition,
+      from: reading.position,
+      upTo: offset,
+      commitsFirst: ctx.params.commits === 'before',
+    };
     state.limit = ctx.setTimer('limit', ctx.params.pollLimitMs * US_PER_MS);
     onPoll(ctx, state, reading, state.poll);
     return;

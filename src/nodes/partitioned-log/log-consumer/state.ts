@@ -29,6 +29,8 @@ export type Poll = {
   partition: number;
   from: number;
   upTo: number;
+  /** Its end is committed before processing. The setting may change while the poll lasts. */
+  commitsFirst: boolean;
 };
 
 export type LogConsumerState = {
