@@ -22,7 +22,7 @@ export function snapshotOf(lab: Lab, session: Session, step?: StepGrid): RunSnap
     lab,
     position,
     opened: describeRun(model, []),
-    detailsOf: (cards) => detailsOf(session, { cards, names: lab.names ?? {} }, () => undefined),
+    detailsOf: (cards) => detailsOf(session, { cards, names: lab.names ?? {} }, () => undefined, { step }),
     summaries: sim.world.nodes.map((node) => viewOfSummary(sim, node, nowUs, step)),
     clips: clipsOf(session.branch.inputs, session.marks),
     traffic: { position, links: packLinks(sim), ...packMessages(sim, nowUs, 0) },

@@ -195,7 +195,7 @@ export class Host {
       case 'still':
         return MODULES.stills.code.renderStill(run, message, this.reportLoading);
       case 'details':
-        return MODULES.details.code.detailsOf(session, message, this.reportLoading);
+        return MODULES.details.code.detailsOf(session, message, this.reportLoading, run.screen);
       case 'editLog':
         return this.getLongTasks().edit(run, message.edit);
       case 'setLog':

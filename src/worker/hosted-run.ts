@@ -6,6 +6,7 @@ import { invariantStatuses } from '../kernel/invariant';
 import { RunStopped } from '../kernel/stopped';
 import { formatDuration } from '../kernel/shared/time';
 import { SNAPSHOT_EVERY_MS } from '../protocol/frame';
+import type { ScreenContext } from '../run/cards/details';
 import { BUDGET_BYTES } from '../run/history/checkpoints';
 import type { Branch } from '../run/shared/log';
 import { Session, type RunSpec } from '../run/session';
@@ -155,6 +156,11 @@ export class HostedRun {
     this.speed = speed;
     this.noteJump();
     this.pushFrame();
+  }
+
+  /** What the cards share with the charts and the narration of the last snapshot. */
+  get screen(): ScreenContext {
+    return { step: this.charts.step, example: this.snapshots.narrator?.example };
   }
 
   setChartContext(context: ChartContext): void {

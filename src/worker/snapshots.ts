@@ -34,7 +34,7 @@ export class SnapshotWriter {
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
   /** Null until the user's first action, after which the narration code is loaded. */
-  private narrator: Narrator | null = null;
+  narrator: Narrator | null = null;
   private narrationRequestedAtMs = -Infinity;
 
   constructor(session: Session, onNarrationLoaded: () => void) {

@@ -4,7 +4,15 @@ import { versionsAt } from '../serving/acknowledged';
 import type { Arrow } from '../serving/details/arrows';
 import type { Watched } from '../serving/details/contract';
 import type { Screen, ScreenItem } from '../serving/details/screen';
-import { answerOf, askedAmong, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../serving/details/sent';
+import {
+  answerOf,
+  followedAmong,
+  hasFailed,
+  keyOf,
+  sentOf,
+  tripOf,
+  type Sent,
+} from '../serving/details/sent';
 import { ago, keyWord, rowOf, valueWord } from '../serving/details/slots';
 import { DATABASE } from '../serving/kinds';
 
@@ -62,7 +70,7 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
     answerOf(read),
     seen.nowUs - read.message.sentAtUs,
   ];
-  if (hasFailed(seen, read)) {
+  if (hasFailed(read)) {
     const small = answer ? 'an error came back' : 'timed out';
     return {
       items: [{ form: 'hole', text: `“${name}” did not load`, small }],
@@ -95,7 +103,7 @@ export function phoneOf(seen: Watched, read?: Sent): Screen {
 
 /** The phone while the user follows a write of these clients; else null. */
 export function writerPhoneOf(seen: Watched): Screen | null {
-  const write = askedAmong(
+  const write = followedAmong(
     seen,
     sentOf(seen).filter(({ message: { from, type } }) => from === seen.node.id && type === 'write'),
   );
@@ -105,9 +113,7 @@ export function writerPhoneOf(seen: Watched): Screen | null {
   const progress: Partial<ScreenItem> = answerOf(write)
     ? { small: 'saved', state: 'good' }
     : { small: 'saving …', state: 'waits' };
-  const outcome: Partial<ScreenItem> = hasFailed(seen, write)
-    ? { small: 'not acked', state: 'harm' }
-    : progress;
+  const outcome: Partial<ScreenItem> = hasFailed(write) ? { small: 'not acked', state: 'harm' } : progress;
   return {
     ...phoneOf(seen),
     who: 'the followed writer',

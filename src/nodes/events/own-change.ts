@@ -118,9 +118,9 @@ export function changesOf(seen: Watched): OwnChange[] {
 /** Tells whether the last change that has ended got an error, or timed out. */
 export function hasLastChangeFailed(seen: Watched): boolean {
   const last = sentOf(seen).findLast(
-    (one) => one.message.type === 'command' && (answerOf(one) ?? hasFailed(seen, one)),
+    (one) => one.message.type === 'command' && (answerOf(one) ?? hasFailed(one)),
   );
-  return last !== undefined && hasFailed(seen, last);
+  return last !== undefined && hasFailed(last);
 }
 
 /** The first change in the newest step of time, so that the choice lasts for a step. */

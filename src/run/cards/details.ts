@@ -10,7 +10,9 @@ import type { SimNode } from '../../kernel/world';
 import type { Arrow } from '../../nodes/serving/details/arrows';
 import type { KindDetail, Names, Watched } from '../../nodes/serving/details/contract';
 import type { CardDetail, Widget, Item, Wire } from '../../nodes/serving/details/widgets';
-import { countOf, meanOf, rateOf } from '../metrics/metrics-of';
+import { countOf, meanOf } from '../metrics/metrics-of';
+import { headlineSpan } from '../metrics/signals';
+import { gridAt, type StepGrid } from '../../scenario/lab/signals';
 import { forCases } from '../for-cases';
 import { PastTrace } from '../history/past';
 import type { Session } from '../session';
@@ -40,6 +42,14 @@ export interface DetailsRequest {
   withholdsCause?: boolean;
 }
 
+/** What the charts and the narration beside the cards show. */
+export interface ScreenContext {
+  /** The charts' windows while a lesson step plays. */
+  step?: StepGrid | null;
+  /** The id of the narration's example request. */
+  example?: number;
+}
+
 export interface DetailsView {
   nowUs: number;
   /** The detail of each card, by card id. */
@@ -55,8 +65,6 @@ export interface DetailsView {
 
 /** How many recent events a detail can read. A count, unlike a duration, bounds the work under any traffic. */
 const RECENT_EVENTS = 6_000;
-/** Rates and means are averaged over this many wall-clock seconds at the lab's playback speed. */
-const AVERAGING_SEC = 2;
 /** The number of sections that a card shows when its lab does not choose them. */
 const DEFAULT_SECTIONS = 2;
 /** A wire shows the first message of each time step, for the last `steps` steps. */
@@ -75,7 +83,16 @@ function detailContext(
   node: SimNode,
   shared: Pick<
     Watched,
-    'names' | 'recent' | 'shows' | 'members' | 'asked' | 'operation' | 'withholdsCause' | 'finding'
+    | 'names'
+    | 'recent'
+    | 'shows'
+    | 'members'
+    | 'asked'
+    | 'followed'
+    | 'operation'
+    | 'withholdsCause'
+    | 'finding'
+    | 'window'
   >,
 ): Watched {
   const { model, sim, playheadUs: nowUs, spec } = session;
@@ -87,9 +104,14 @@ function detailContext(
     qualifiedName(name) === name
       ? of(name)
       : shared.members.reduce((all, { id }) => all + of(`${id}.${name}`), 0);
-  const since = (us: number): number => Math.max(0, nowUs - us);
-  const steadySec = AVERAGING_SEC * Math.max(1, spec.scenario.pace);
-  const averagingFromUs = since(steadySec * US_PER_S);
+  const { fromUs, toUs } = shared.window;
+  const [endUs, windowSec] = [Math.min(toUs, nowUs), (toUs - fromUs) / US_PER_S];
+  const count = (name: string, overUs?: number): number =>
+    sum(name, (one) =>
+      overUs === undefined
+        ? countOf(model, metrics, one, fromUs, endUs, nowUs)
+        : countOf(model, metrics, one, Math.max(0, nowUs - overUs), nowUs, nowUs),
+    );
   return {
     ...shared,
     node,
@@ -98,11 +120,11 @@ function detailContext(
     world: sim.world,
     nowUs,
     secondUs,
-    steadySec,
+    windowSec,
     troubleUs: lastInputUs(session),
-    count: (name, overUs) => sum(name, (one) => countOf(model, metrics, one, since(overUs), nowUs, nowUs)),
-    rate: (name) => sum(name, (one) => rateOf(model, metrics, one, averagingFromUs, nowUs, nowUs) || 0),
-    mean: (name) => meanOf(model, metrics, qualifiedName(name), averagingFromUs, nowUs, nowUs),
+    count,
+    rate: (name) => count(name) / windowSec,
+    mean: (name) => meanOf(model, metrics, qualifiedName(name), fromUs, endUs, nowUs),
   };
 }
 
@@ -177,7 +199,14 @@ export function parseBorrowedDetail(shows: readonly string[] = []): string[] {
 }
 
 /** The catalogue must have loaded the kinds' details first. Nodes that are absent or have no detail are left out. */
-export function viewOfDetails(session: Session, { cards, ...options }: DetailsRequest): DetailsView {
+export function viewOfDetails(
+  session: Session,
+  { cards, ...options }: DetailsRequest,
+  { step, example }: ScreenContext = {},
+): DetailsView {
+  const window = headlineSpan(session, gridAt(step, session.playheadUs));
+  // A lesson step follows the same example with and without its fix.
+  const followed = options.asked ?? (step ? undefined : example);
   let entries: TraceEntry[] | undefined;
   const recent = (): TraceEntry[] => (entries ??= recentEntries(session));
   const finding = forCases.parts?.failureIn(session) ?? null;
@@ -188,7 +217,15 @@ export function viewOfDetails(session: Session, { cards, ...options }: DetailsRe
     const node = members.find(({ up }) => up) ?? members.at(0);
     const kind = node && session.catalogue.detail?.(node.kind);
     if (!node || !kind) continue;
-    const baseContext = detailContext(session, node, { ...options, recent, shows, members, finding });
+    const baseContext = detailContext(session, node, {
+      ...options,
+      recent,
+      shows,
+      members,
+      finding,
+      window,
+      followed,
+    });
     const [lendingKind, name] = parseBorrowedDetail(shows);
     const drawBorrowed = session.catalogue.detail?.(lendingKind)?.lends?.[name];
     if (drawBorrowed) {

@@ -13,8 +13,10 @@ import { AT, PARKED_US, slotOf, STRIDE } from '../../kernel/queue';
 import { isKilled } from '../../kernel/kill';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { ScalingPhase } from '../../kernel/shared/removal';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
+import type { Stat } from '../../scenario/lab/measure';
 import { gridAt, type StepGrid } from '../../scenario/lab/signals';
 import { measure } from '../metrics/measure';
 import { lookUpMetric } from '../metrics/metrics-of';
@@ -23,14 +25,15 @@ import {
   countIn,
   endCounters,
   ERROR_REASONS,
+  headlineSpan,
   signalsNow,
   storedWindows,
   type MeasuredRun,
   type Signals,
+  type Span,
 } from '../metrics/signals';
+import type { Session } from '../session';
 
-/** The window over which a summary's metrics are computed. It is long enough to give steady numbers. */
-const READING_WINDOW_US = 2_500_000;
 const RECENT_ERRORS_US = 5_000_000;
 
 /** A client's signals in the charts' current window. The values of several clients can be summed. */
@@ -98,10 +101,12 @@ export function viewOfSummary(
   const summary: NodeSummary = node.up
     ? kind.summary(node.state, node.params, node.policies, sim.world.nodes, localTimeUs(node, playheadUs))
     : { headline: { value: '', unit: '', help: '' }, meters: [] };
+  const run = { model: sim.model, sim, playheadUs };
+  const grid = gridAt(step, playheadUs);
+  let window: Span | undefined;
   const read = (value: number | string | Reading): number | string =>
-    typeof value === 'object' ? readMetric(sim, node.id, value, playheadUs) : value;
-  const currentSignals = (): Signals =>
-    signalsNow({ model: sim.model, sim, playheadUs }, { node: node.id }, gridAt(step, playheadUs));
+    typeof value === 'object' ? readMetric(run, node.id, value, (window ??= headlineSpan(run, grid))) : value;
+  const currentSignals = (): Signals => signalsNow(run, { node: node.id }, grid);
   const { value } = summary.headline;
   return {
     id: node.id,
@@ -116,7 +121,7 @@ export function viewOfSummary(
     isolated: isIsolated(sim, node),
     headline: {
       ...summary.headline,
-      ...(isHitRatio(value) ? hitPercent(sim, node, playheadUs, currentSignals()) : { value: read(value) }),
+      ...(isHitRatio(value) ? hitPercent(run, node, currentSignals()) : { value: read(value) }),
     },
     chip: node.scaling === 'draining' ? { text: 'draining', tone: 'chosen' } : (summary.chip ?? null),
     ...(summary.leads !== undefined && { leads: summary.leads }),
@@ -131,7 +136,7 @@ export function viewOfSummary(
     slots: summary.slots ?? null,
     note: summary.note ?? '',
     ...(kind.isSource && {
-      signals: clientSignals({ model: sim.model, sim, playheadUs }, node, currentSignals()),
+      signals: clientSignals(run, node, currentSignals()),
     }),
     ...(kind.isSource &&
       !kind.data?.onlyWrites?.(node.params) &&
@@ -160,33 +165,33 @@ function isHitRatio(value: number | string | Reading): boolean {
   return typeof value === 'object' && value.metric === 'hits' && value.over === 'lookups';
 }
 
-function hitPercent(
-  sim: Simulation,
-  { id }: SimNode,
-  playheadUs: number,
-  { hitRatio, fromUs, toUs }: Signals,
-) {
-  const run = { model: sim.model, sim, playheadUs };
-  const lookups = measure(run, 'count', [`${id}.lookups`], fromUs, Math.min(toUs, playheadUs));
+type Run = Pick<Session, 'model' | 'sim' | 'playheadUs'>;
+
+function hitPercent(run: Run, { id }: SimNode, { hitRatio, fromUs, toUs }: Signals) {
+  const lookups = measure(run, 'count', [`${id}.lookups`], fromUs, Math.min(toUs, run.playheadUs));
   return { value: 100 * hitRatio, lookups };
 }
 
-function readMetric(sim: Simulation, id: string, reading: Reading, playheadUs: number): number {
-  return statOf(sim, id, reading, playheadUs) * (reading.times ?? 1);
+function readMetric(run: Run, id: string, reading: Reading, window: Span): number {
+  return statOf(run, id, reading, window) * (reading.times ?? 1);
 }
 
-function statOf(sim: Simulation, id: string, reading: Reading, playheadUs: number): number {
-  const { model } = sim;
-  const { metric, stat, over = '' } = reading;
-  const qualifiedName = (name: string): string =>
-    model.catalog.places.has(`${id}.${name}`) ? `${id}.${name}` : name;
-  const fromUs = Math.max(0, playheadUs - READING_WINDOW_US);
-  const read = (name: string): number =>
-    measure({ model, sim, playheadUs }, stat === 'ratio' ? 'count' : stat, [qualifiedName(name)], fromUs);
+function statOf(run: Run, id: string, { metric, stat, over = '' }: Reading, { fromUs, toUs }: Span): number {
+  const qualified = (name: string): string =>
+    run.model.catalog.places.has(`${id}.${name}`) ? `${id}.${name}` : name;
+  const read = (what: Stat, name: string): number =>
+    measure(
+      run,
+      what,
+      [qualified(name)],
+      fromUs,
+      what === 'last' ? run.playheadUs : Math.min(toUs, run.playheadUs),
+    );
+  if (stat === 'rate') return (read('count', metric) * US_PER_S) / (toUs - fromUs);
   if (stat !== 'ratio')
-    return stat === 'mean' && isUnknownGauge(sim, qualifiedName(metric)) ? NaN : read(metric);
-  const denominator = read(over);
-  return denominator > 0 ? read(metric) / denominator : NaN;
+    return stat === 'mean' && isUnknownGauge(run.sim, qualified(metric)) ? NaN : read(stat, metric);
+  const denominator = read('count', over);
+  return denominator > 0 ? read('count', metric) / denominator : NaN;
 }
 
 function isUnknownGauge({ model, world }: Simulation, name: string): boolean {

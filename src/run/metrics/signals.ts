@@ -201,7 +201,7 @@ function chiSquare(count: number, total: number, windows: number): number {
  * never added across an input, or across a clear change of successes or errors, so that an outage is not averaged
  * away. The requests of all clients decide, which gives cards and charts the same period.
  */
-function headlineSpan(run: MeasuredRun, grid: Grid): Span {
+export function headlineSpan(run: MeasuredRun, grid: Grid): Span {
   const { windowUs } = grid;
   const { toUs } = lastWindow(run, grid);
   const inputUs = run.sim.edges.findLast(({ atUs }) => atUs < toUs)?.atUs ?? 0;

@@ -52,7 +52,7 @@ function writeOutcome({ params, named }: Application, { calls, request }: Exampl
 
 function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot {
   const { type } = request.message;
-  const { fromUs, untilUs } = periodOf(seen, request);
+  const { fromUs, untilUs } = periodOf(request);
   const name = `${type} ${keyWord(seen, keyOf(request))}`;
   if (untilUs === undefined) return { id: type, title: name, state: 'loading', note: ['in flight'] };
   return {
@@ -60,7 +60,7 @@ function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot
     title: `${name}, ${lasting(untilUs - fromUs)}`,
     short: name,
     value: ago(seen.nowUs - untilUs),
-    ...(hasFailed(seen, request) ? { state: 'stale', note: ['failed'] } : outcome),
+    ...(hasFailed(request) ? { state: 'stale', note: ['failed'] } : outcome),
   };
 }
 

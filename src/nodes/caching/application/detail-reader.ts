@@ -3,7 +3,15 @@ import { stateOf } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
-import { askedAmong, keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import {
+  followedAmong,
+  keyOf,
+  periodOf,
+  sentOf,
+  steadyUs,
+  tripOf,
+  type Sent,
+} from '../../serving/details/sent';
 import { ago, keyWord } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
 import { STALE_PERIODS, type StalePeriods } from '../cache/state';
@@ -144,7 +152,7 @@ function callsOf(seen: Watched, read: Sent): Sent[] {
 
 /** None while the traffic is stopped, and after that the first new read. */
 function followed(seen: Watched): Sent | undefined {
-  const asked = askedAmong(seen, readsOf(seen));
+  const asked = followedAmong(seen, readsOf(seen));
   if (asked) return asked;
   if (seen.node.trafficFactor === 0) return undefined;
   const [reads, untilUs] = [readsOf(seen), steadyUs(seen, CHOSEN)];
@@ -162,11 +170,11 @@ export function reader(seen: Watched): Lent {
   const trip = callsOf(seen, read);
   if (phone.verdict?.stress === 'calm' && trip.some((one) => isStaleHit(seen, one)))
     phone.verdict = { text: 'Gets the old page.', stress: 'warns' };
-  const hasOwnLoad = askedAmong(
+  const hasOwnLoad = followedAmong(
     seen,
     trip.filter(({ message }) => message.to === storeOf(seen)?.id),
   );
   const loads = shared.length > 0 && !hasOwnLoad ? shared : loadArrows(seen, read, trip);
   const arrows = [...readArrows(seen, read), ...lookArrows(seen, trip), ...loads];
-  return { widgets: [phone], follows: readWords(seen, read), period: periodOf(seen, read), arrows };
+  return { widgets: [phone], follows: readWords(seen, read), period: periodOf(read), arrows };
 }

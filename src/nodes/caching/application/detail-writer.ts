@@ -5,7 +5,7 @@ import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { askedAmong, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
+import { followedAmong, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
 import { keyWord, rowOf, valueWord } from '../../serving/details/slots';
 import { lasting } from '../../serving/phrases';
 import { LOSSES, type Losses } from '../cache/state';
@@ -35,7 +35,7 @@ function endOf(seen: Watched, sent: Sent): End {
   const [cache, key, { value }] = [cacheOf(seen), keyOf(sent), bodyOf(sent.message)];
   const lost = (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(sent.message.to)?.writes ?? [];
   if (lost.some((one) => one.key === key && one.value === value)) return 'lost';
-  if (hasFailed(seen, sent)) return 'failed';
+  if (hasFailed(sent)) return 'failed';
   const database = seen.named((seen.params as Params).database).at(0);
   const isStored = database !== undefined && rowOf(database, key).value === value;
   if (sent.reply && !cache && !isStored && isStranded(seen.world, database, key)) return 'stranded';
@@ -52,7 +52,7 @@ function isSlow({ secondUs }: Watched, { end, tookUs }: Write): boolean {
 function writesOf(seen: Watched): Write[] {
   const last = new Map<number, Write>();
   const [writeType] = writeTypesOf(seen.params as Params);
-  const asked = askedAmong(
+  const asked = followedAmong(
     seen,
     sentOf(seen).filter(({ message }) => message.from === seen.node.id && message.type === writeType),
   );

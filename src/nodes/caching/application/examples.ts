@@ -40,12 +40,10 @@ function matchesSettings(seen: Watched<Params>, { request, calls }: Example): bo
       ? own[0].type === 'get'
       : (own[0].body as ReadBody).refreshAhead === (params.strategy === 'refreshAhead');
   const types = writeTypesOf(params);
-  return hasFailed(seen, request)
-    ? own[0].type === types[0]
-    : own.map(({ type }) => type).join() === types.join();
+  return hasFailed(request) ? own[0].type === types[0] : own.map(({ type }) => type).join() === types.join();
 }
 
-const endUsOf = (seen: Watched, { request }: Example): number => periodOf(seen, request).untilUs ?? Infinity;
+const endUsOf = ({ request }: Example): number => periodOf(request).untilUs ?? Infinity;
 
 export const isHit = ({ calls }: Example): boolean => bodyOf(calls.at(0)?.reply?.message).hit === true;
 
@@ -62,14 +60,13 @@ function recentExamples(seen: Watched<Params>): Example[] {
   return [...byRequest.values()]
     .filter(
       (one) =>
-        one.request.message.request === seen.asked ||
-        (endUsOf(seen, one) < Infinity && matchesSettings(seen, one)),
+        one.request.message.request === seen.asked || (endUsOf(one) < Infinity && matchesSettings(seen, one)),
     )
     .map((one) => ({
       ...one,
       refresh: refreshes.get(`${keyOf(one.request)} ${one.calls.at(0)?.reply?.message.sentAtUs}`),
     }))
-    .sort((a, b) => endUsOf(seen, a) - endUsOf(seen, b));
+    .sort((a, b) => endUsOf(a) - endUsOf(b));
 }
 
 /** A plain hit is the same under all strategies, unless writes leave the entry stale. */
@@ -99,7 +96,7 @@ export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Exa
   const asked = all.find(({ request }) => request.message.request === seen.asked);
   if (asked) return asked.request.message.type === 'read' ? { read: asked } : { write: asked };
   const choose = (some: readonly Example[]): Example | undefined =>
-    some.findLast((one) => endUsOf(seen, one) <= untilUs) ?? some.at(0);
+    some.findLast((one) => endUsOf(one) <= untilUs) ?? some.at(0);
   const [reads, writes] = ['read', 'write'].map((type) => {
     const ofType = all.filter(({ request }) => request.message.type === type);
     const current = ofType.filter((one) => !predatesRestart(seen, one));
@@ -107,10 +104,10 @@ export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Exa
   });
   const preferred = reads.filter(
     (one) =>
-      endUsOf(seen, one) > untilUs - PREFERRED_SEC * seen.secondUs &&
-      (hasFailed(seen, one.request) || showsStrategy(seen.params, one)),
+      endUsOf(one) > untilUs - PREFERRED_SEC * seen.secondUs &&
+      (hasFailed(one.request) || showsStrategy(seen.params, one)),
   );
-  const recentWrites = writes.filter((one) => endUsOf(seen, one) > untilUs - CHOSEN.every * seen.secondUs);
+  const recentWrites = writes.filter((one) => endUsOf(one) > untilUs - CHOSEN.every * seen.secondUs);
   const updates = seen.params.updatesInsteadOfDeleting
     ? recentWrites.filter((one) => isLastWrite(seen, one))
     : [];

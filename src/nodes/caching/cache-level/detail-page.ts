@@ -6,7 +6,7 @@ import { clientFields } from '../../serving/client-fields';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen } from '../../serving/details/screen';
-import { answerOf, askedAmong, hasFailed, keyOf, periodOf, type Sent } from '../../serving/details/sent';
+import { answerOf, followedAmong, hasFailed, keyOf, periodOf, type Sent } from '../../serving/details/sent';
 import { keyWord, rowOf, type Slot } from '../../serving/details/slots';
 import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { CACHE_LEVEL } from '../kinds';
@@ -20,20 +20,20 @@ const STAYS_SEC = 1;
  * Chance decides which read an overloaded disk refuses, so two runs follow the same page and not the same read.
  */
 function followed(seen: Watched): Sent | undefined {
-  const asked = askedAmong(seen, readsOf(seen));
+  const asked = followedAmong(seen, readsOf(seen));
   if (asked) return asked;
   const reads = readsOf(seen);
   const lately = reads
-    .filter((read) => hasFailed(seen, read) || answerOf(read))
+    .filter((read) => hasFailed(read) || answerOf(read))
     .filter(
       ({ reply, message }) =>
         (reply?.arrivedUs ?? message.deadlineUs) >= seen.nowUs - STAYS_SEC * seen.secondUs,
     )
     .toReversed()
     .sort((a, b) => keyOf(a) - keyOf(b));
-  const longestWaiting = reads.find((read) => !hasFailed(seen, read) && !answerOf(read));
+  const longestWaiting = reads.find((read) => !hasFailed(read) && !answerOf(read));
   return (
-    lately.find((read) => hasFailed(seen, read) || isStale(seen, read)) ??
+    lately.find((read) => hasFailed(read) || isStale(seen, read)) ??
     lately.at(0) ??
     longestWaiting ??
     reads.at(-1)
@@ -58,7 +58,7 @@ export function page(seen: Watched): Lent {
   const phone = phoneOf(seen, read);
   if (!read) return { widgets: [phone] };
   const key = keyOf(read);
-  const example = { follows: keyWord(seen, key), period: periodOf(seen, read) };
+  const example = { follows: keyWord(seen, key), period: periodOf(read) };
   if (!isStale(seen, read)) return { widgets: [phone], ...example, arrows: readArrows(seen, read) };
   const text = `version ${numberOf(seen, key, bodyOf(answerOf(read)).version ?? 0)}`;
   const items: Screen['items'] = [

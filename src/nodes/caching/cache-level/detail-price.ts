@@ -3,7 +3,15 @@ import { stateOf } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { hasFaultyLink } from '../../serving/details/notes';
-import { askedAmong, keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import {
+  followedAmong,
+  keyOf,
+  periodOf,
+  sentOf,
+  steadyUs,
+  tripOf,
+  type Sent,
+} from '../../serving/details/sent';
 import { keyWord, valueWord, type Slot } from '../../serving/details/slots';
 import { CACHE_LEVEL } from '../kinds';
 import { bodyOf, isStale, phoneOf, readArrows, readsOf, readWords, storeOf, writerPhoneOf } from '../reader';
@@ -42,7 +50,7 @@ function serverOf(seen: Watched, read: Sent) {
  * a link has a fault, so a break and its fix follow the same read.
  */
 function followed(seen: Watched): Sent | undefined {
-  const asked = askedAmong(seen, readsOf(seen));
+  const asked = followedAmong(seen, readsOf(seen));
   if (asked) return asked;
   const untilUs = steadyUs(seen, CHOSEN);
   const weightOf = (read: Sent): number => {
@@ -107,7 +115,7 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
 }
 
 export function price(seen: Watched): Lent {
-  const ownWrite = askedAmong(
+  const ownWrite = followedAmong(
     seen,
     sentOf(seen).filter(({ message }) => message.type === 'write'),
   );
@@ -132,7 +140,7 @@ export function price(seen: Watched): Lent {
       : []),
     ...(write ? writeArrows(seen, write) : []),
   ];
-  return { widgets, follows: readWords(seen, read), period: periodOf(seen, read), arrows };
+  return { widgets, follows: readWords(seen, read), period: periodOf(read), arrows };
 }
 
 function withRemoteChange(seen: Watched, slot: Slot, { cause, oldValue, entry }: Change): Slot {

@@ -5,7 +5,15 @@ import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { RecordCell } from '../../serving/details/records';
-import { answerOf, askedAmong, keyOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import {
+  answerOf,
+  followedAmong,
+  keyOf,
+  sentOf,
+  steadyUs,
+  tripOf,
+  type Sent,
+} from '../../serving/details/sent';
 import { CACHE_LEVEL } from '../kinds';
 import { bodyOf } from '../reader';
 import { countEntries, type CacheLevelState } from './state';
@@ -36,7 +44,7 @@ function depthOf(seen: Watched, node: SeenNode): number {
 /** A hit since the last input, in the deepest level that had one, other than the first. The most popular key comes first. */
 function followedHit(seen: Watched): Sent | undefined {
   if (seen.asked)
-    return askedAmong(
+    return followedAmong(
       seen,
       sentOf(seen).filter(({ reply }) => bodyOf(reply?.message).hit),
     );
@@ -100,12 +108,12 @@ function promotionAt(seen: Watched): { key: number; text: string; arrows: Arrow[
 }
 
 export function tier(seen: Watched): Lent {
-  const { node, count, nowUs, steadySec, troubleUs } = seen;
+  const { node, count, nowUs, windowSec, troubleUs } = seen;
   const state = stateOf(node, CACHE_LEVEL);
   if (!state) return { widgets: [] };
   const promotion = promotionAt(seen);
   // A level that was just emptied gets no credit for its earlier hits.
-  const overUs = Math.min(steadySec * US_PER_S, nowUs - (troubleUs ?? 0));
+  const overUs = Math.min(windowSec * US_PER_S, nowUs - (troubleUs ?? 0));
   const lookups = count('lookups', overUs);
   const percent = lookups > 0 ? Math.round(100 * Math.min(1, count('hits', overUs) / lookups)) : '–';
   const name = `L${depthOf(seen, node)}`;

@@ -100,7 +100,7 @@ function copies(seen: Level): Slots {
 }
 
 function funnel(seen: Level): Slots | null {
-  const { params, rate, shows, steadySec } = seen;
+  const { params, rate, shows, windowSec } = seen;
   if (shows.length === 0) return null;
   const [reach, hits] = [rate('requests.arrived'), rate('hits')];
   // A level that is off passes everything on. Its rate would repeat the next one, measured a moment earlier.
@@ -111,7 +111,7 @@ function funnel(seen: Level): Slots | null {
     is: 'slots',
     slots: [slot],
     more: 0,
-    funnel: { reach, passed: Math.max(0, reach - hits), isQuiet, overSec: steadySec },
+    funnel: { reach, passed: Math.max(0, reach - hits), isQuiet, overSec: windowSec },
   };
 }
 

@@ -55,7 +55,7 @@ export function group(seen: Watched): Lent {
     setting: 'the cache',
     said: {
       value: `${Math.round(100 * hits)} %`,
-      says: `hits in ${seen.steadySec} s`,
+      says: `hits in ${seen.windowSec} s`,
       stress: isCold ? 'hurts' : 'calm',
     },
     widgets: [{ is: 'slots', slots: members.map((one) => slotOf(one, isStuck)), more: 0, caption }],

@@ -4,7 +4,7 @@ import type { Lent, Watched } from '../../serving/details/contract';
 import type { Screen } from '../../serving/details/screen';
 import {
   answerOf,
-  askedAmong,
+  followedAmong,
   keyOf,
   periodOf,
   steadyUs,
@@ -24,7 +24,7 @@ const CANDIDATES = 6;
  * under every policy. Without scans it is the last miss.
  */
 export function followed(seen: Watched): Sent | undefined {
-  const asked = askedAmong(seen, readsOf(seen));
+  const asked = followedAmong(seen, readsOf(seen));
   if (asked) return asked;
   const untilUs = steadyUs(seen, CHOSEN);
   const all = readsOf(seen).filter(({ message }) => message.sentAtUs <= untilUs);
@@ -68,7 +68,7 @@ export function reader(seen: Watched): Lent {
     const { from, to } = load.message;
     arrows.push({ from, to, text: `load ${name}`, look: 'wrong', fate: load.fate });
   }
-  const example = { follows: readWords(seen, read), period: periodOf(seen, read), arrows };
+  const example = { follows: readWords(seen, read), period: periodOf(read), arrows };
   if (answerOf(read)?.status !== 'completed') return { widgets: [phone], ...example };
   const text = `after ${lasting((read.reply?.arrivedUs ?? 0) - read.message.sentAtUs)}`;
   const timed: Screen = {

@@ -6,7 +6,7 @@ import { defineDetail, type Period, type Watched } from '../../serving/details/c
 import type { LogList } from '../../serving/details/log';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { answerOf, askedAmong, periodOf, sentOf, type Sent } from '../../serving/details/sent';
+import { answerOf, followedAmong, periodOf, sentOf, type Sent } from '../../serving/details/sent';
 import { API_CLIENT } from '../kinds';
 import { isFailure, statusWords } from '../status-words';
 import { pages, responseOf, transcriptOf } from './detail-http';
@@ -23,11 +23,9 @@ function followed(seen: Watched): Sent[] {
   const isOver = ({ message }: Sent): boolean => node.calls.at(message.callSlot)?.id !== message.call;
   const sinceUs = troubleUs !== null && troubleUs > nowUs - STAYS_SEC * secondUs ? troubleUs : Infinity;
   const chosen =
-    askedAmong(seen, sent) ??
+    followedAmong(seen, sent) ??
     sent.find((one) => one.message.sentAtUs >= sinceUs && isFailure(responseOf(one))) ??
-    sent.findLast(
-      (one) => isOver(one) && (periodOf(seen, one).untilUs ?? Infinity) <= nowUs - (nowUs % secondUs),
-    );
+    sent.findLast((one) => isOver(one) && (periodOf(one).untilUs ?? Infinity) <= nowUs - (nowUs % secondUs));
   // A typed request belongs to no task.
   if (seen.shows.includes('transcript') && chosen?.message.request)
     return sent.filter(({ message }) => message.request === chosen.message.request).slice(-EXCHANGES_SHOWN);
@@ -109,8 +107,8 @@ function shown(tries: readonly Sent[]): Pick<Screen, 'items' | 'verdict'> {
 
 function page(seen: Watched): Screen {
   const tries = followed(seen);
-  const asked = askedAmong(seen, tries);
-  const isLoading = asked && periodOf(seen, asked).untilUs === undefined;
+  const asked = followedAmong(seen, tries);
+  const isLoading = asked && periodOf(asked).untilUs === undefined;
   return {
     is: 'screen',
     title: 'The shop',
@@ -125,7 +123,7 @@ function transcript(seen: Watched): LogList | null {
 }
 
 function period(seen: Watched): Period | undefined {
-  const periods = followed(seen).map((sent) => periodOf(seen, sent));
+  const periods = followed(seen).map((sent) => periodOf(sent));
   return periods.length > 0 ? { fromUs: periods[0].fromUs, untilUs: periods.at(-1)?.untilUs } : undefined;
 }
 

@@ -47,7 +47,7 @@ function orderOf(seen: Clients): Sent | undefined {
 function newsOf(seen: Clients, order: Sent): News[] {
   const { message } = order;
   const atUs = order.reply?.arrivedUs ?? message.deadlineUs;
-  if (hasFailed(seen, order)) return [{ is: answerOf(order) ? 'failed' : 'timed out', atUs }];
+  if (hasFailed(order)) return [{ is: answerOf(order) ? 'failed' : 'timed out', atUs }];
   if (!answerOf(order)) return [];
   const answer = answerOf(order)?.body as OrderMessages['write']['answer'] | null;
   if (!answer?.accepted) return [{ is: answer?.declinedBy ? 'declined' : 'done', atUs }];

@@ -55,7 +55,7 @@ function caseOf(seen: Watched): Case | undefined {
   const [read, charge, write] = ['balance', 'charge', 'adjust'].map((type) =>
     trip.find(({ message }) => message.type === type),
   );
-  const cents = read && !hasFailed(seen, read) ? centsIn(read) : undefined;
+  const cents = read && !hasFailed(read) ? centsIn(read) : undefined;
   const isWrong =
     books.get(account)?.last.find(({ atUs }) => atUs === charge?.reply?.arrivedUs)?.isWrong ?? false;
   return { use, name: keyWord(seen, account), read, cents, charge, isWrong, write };

@@ -44,7 +44,7 @@ function callsOf(seen: Watched, { all, primary }: Copies): Calls | null {
   return {
     to: last.to,
     isCut: hasFaultyLink(world, named(last.from)[0], named(primary.id)[0]),
-    isRefused: !named(last.to).some(({ up }) => up) || (call !== undefined && hasFailed(seen, call)),
+    isRefused: !named(last.to).some(({ up }) => up) || (call !== undefined && hasFailed(call)),
     count: whole ? tripOf(seen, whole).filter(({ message }) => message.from === node.id).length : 0,
     eachUs: call ? (call.reply?.arrivedUs ?? nowUs) - call.message.sentAtUs : 0,
   };

@@ -127,7 +127,7 @@ function values(seen: Watched<Params>): Slots {
 }
 
 /** The end of a chain of caches. */
-function funnel({ rate, shows, params, steadySec }: Database): Slots | null {
+function funnel({ rate, shows, params, windowSec }: Database): Slots | null {
   if (shows.length === 0) return null;
   const [reach, limit] = [
     rate('requests.arrived'),
@@ -142,7 +142,7 @@ function funnel({ rate, shows, params, steadySec }: Database): Slots | null {
     is: 'slots',
     slots: [slot],
     more: 0,
-    funnel: { reach, passed: Math.min(reach, limit), limit, overSec: steadySec },
+    funnel: { reach, passed: Math.min(reach, limit), limit, overSec: windowSec },
   };
 }
 

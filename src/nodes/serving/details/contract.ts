@@ -32,8 +32,10 @@ export interface Watched<P = unknown> {
   nowUs: number;
   /** The simulated microseconds in one wall-clock second at the lab's pace. Use it to size windows and samples. */
   secondUs: number;
-  /** The window of `rate` and `mean`, in simulated seconds. */
-  steadySec: number;
+  /** The window that the charts name. Every rate, share and mean on a card covers it. */
+  window: { fromUs: number; toUs: number };
+  /** Its length in simulated seconds. */
+  windowSec: number;
   /**
    * The time of the latest input, such as a fault, or null. It is the same in a lesson's runs with and without the fix,
    * so use it to choose the example that both follow.
@@ -42,8 +44,10 @@ export interface Watched<P = unknown> {
   names: Names;
   /** The names of the parts that the card shows. Empty while the default parts are still being chosen. */
   shows: readonly string[];
-  /** The id of the request that *Why?* is replaying. A card that follows one request should follow this one. */
+  /** The id of the request that *Why?* is replaying. */
   asked?: number;
+  /** That request, or else the narration's example. A card that shows a request of its kind shows this one. */
+  followed?: number;
   /** The operation that a lesson step tells, such as `order 42`. Cards should follow it too. */
   operation?: string;
   /**
@@ -53,16 +57,16 @@ export interface Watched<P = unknown> {
   withholdsCause?: boolean;
   /** The failure that an invariant has found in this run. It stays set when the user rewinds to before it. */
   finding?: Finding | null;
-  /** The trace entries of the last few thousand events, of all nodes, oldest first. */
+  /** The trace entries of the last few thousand events, oldest first. For requests, ask the index in `sent.ts`. */
   recent: () => readonly TraceEntry[];
   /**
    * The increase of a counter in the last `overUs` microseconds, summed over the card's nodes. If they have no metric
-   * of that name, it is taken as the full name of a metric of the run.
+   * of that name, it is taken as the full name of a metric of the run. Without `overUs` it is that in the `window`.
    */
-  count: (metric: string, overUs: number) => number;
-  /** The rate of such a counter per simulated second, over the last `steadySec`. */
+  count: (metric: string, overUs?: number) => number;
+  /** The rate of such a counter per simulated second, in the `window`. */
   rate: (metric: string) => number;
-  /** The mean of a gauge or histogram over the last `steadySec`. */
+  /** The mean of a gauge or histogram in the `window`. */
   mean: (metric: string) => number;
 }
 

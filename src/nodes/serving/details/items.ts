@@ -3,6 +3,7 @@ import { isGood, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { senderNames, senderOf } from '../senders';
 import type { Watched } from './contract';
+import { isAnswered, sentOf } from './sent';
 import type { Item } from './widgets';
 
 /** Tells whether the caller has given this attempt up by a time. */
@@ -37,22 +38,10 @@ export function requestItem(
   return { text: '', look: isQueued && nowUs - message.sentAtUs > secondUs ? 'wrong' : look };
 }
 
-/** Tells whether nobody waits for a reply any more when it is sent. */
-function isLate({ to, call, callSlot, attempt }: Message, { world, recent }: Watched): boolean {
-  const caller = world.nodes.find(({ id }) => id === to);
-  const record = caller?.calls.at(callSlot);
-  if (record?.id === call && (record.key === '' || record.open.some(({ number }) => number === attempt)))
-    return false;
-  // The attempt has ended. It has ended by this reply when the reply came before its limit.
-  let [askedBy, repliedUs] = [null as Message | null, Infinity];
-  for (const { kind, subject, atUs } of recent()) {
-    if (kind !== 'send' && kind !== 'deliver') continue;
-    const other = subject as Message;
-    if (other.call !== call || other.attempt !== attempt) continue;
-    if (other.role === 'request' && other.from === to) askedBy = other;
-    else if (kind === 'deliver' && other.role === 'reply' && other.to === to) repliedUs = atUs;
-  }
-  return askedBy === null || repliedUs === Infinity || isGone(askedBy, repliedUs);
+/** Tells whether nobody waits for a reply any more. */
+function isLate(reply: Message, seen: Watched): boolean {
+  const sent = sentOf(seen).findLast((one) => one.reply?.message === reply);
+  return !sent || (sent.outcome !== undefined && !isAnswered(sent));
 }
 
 /** A request or its reply with the number of its try. */

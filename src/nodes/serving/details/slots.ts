@@ -1,5 +1,5 @@
 /** The widget *slots*: named things in their places, such as the keys of a cache. */
-import { diskOf, US_PER_S, type Message, type SeenNode } from '../../../kernel/index';
+import { diskOf, US_PER_S, type SeenNode } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { DATABASE, TRAFFIC_SOURCE } from '../kinds';
 import type { Watched } from './contract';
@@ -134,16 +134,11 @@ export function ago(us: number): string {
 }
 
 /** The keys of the last requests to the nodes of a card. */
-export function keysAsked({ recent, members }: Watched): number[] {
-  const keys = new Set<number>();
-  for (const { kind, subject } of recent()) {
-    const message = subject as Message;
-    if (kind !== 'send' || message.role !== 'request' || !members.some(({ id }) => id === message.to))
-      continue;
-    const { key } = clientFields(message);
-    if (typeof key === 'number') keys.add(key);
-  }
-  return [...keys];
+export function keysAsked(seen: Watched): number[] {
+  const keys = sentOf(seen)
+    .filter(({ message: { role, to } }) => role === 'request' && seen.members.some(({ id }) => id === to))
+    .flatMap(({ message }) => clientFields(message).key ?? []);
+  return [...new Set(keys)];
 }
 
 /**
@@ -153,7 +148,7 @@ export function keysAsked({ recent, members }: Watched): number[] {
 export function firstKeys(seen: Watched, held: readonly number[], most: number): number[] {
   const keys = [...held, ...keysAsked(seen)].filter(Number.isFinite);
   const lowest = [...new Set(keys)].sort((a, b) => a - b).slice(0, most);
-  const followed = seen.asked && sentOf(seen).find(({ message }) => message.request === seen.asked);
+  const followed = seen.followed && sentOf(seen).find(({ message }) => message.request === seen.followed);
   const key = followed ? clientFields(followed.message).key : undefined;
   return typeof key === 'number' && !lowest.includes(key) ? [...lowest.slice(0, most - 1), key] : lowest;
 }

@@ -1,10 +1,11 @@
 /** The tries that nodes have sent lately, and the further forms of the widget *attempts*. */
 import type { Message } from '../../../kernel/index';
-import { endOf, type Bar } from './attempts';
+import { barOf, type Bar } from './attempts';
 import type { Choice, Criterion } from './choice';
 import type { Watched } from './contract';
 import type { LabelledValue } from './widgets';
 import type { Remark } from './notes';
+import { knownSinceUs, sentOf, tripOf, type Sent } from './sent';
 
 /** A row for each server that is watched, with its signs of life over time. */
 export type Lanes = {
@@ -108,36 +109,14 @@ export type Waits = {
   retries: readonly { attempt: number; minUs: number; maxUs: number; samplesUs: readonly number[] }[];
 };
 
-export type Try = { message: Message; bar: Bar };
+/** An attempt with its bar. */
+export type Try = Sent & { bar: Bar };
 
-/** The oldest first. A reply that comes after the caller has given up does not count. */
-export function triesOf({ recent, nowUs, world }: Watched, isWanted: (sent: Message) => boolean): Try[] {
-  const tries = new Map<string, Try>();
-  const answeredUs = new Map<string, number>();
-  const limitOf = ({ deadlineUs }: Message): number => (deadlineUs > 0 ? deadlineUs : Infinity);
-  for (const { kind, subject, atUs } of recent()) {
-    if (kind !== 'send' && kind !== 'deliver') continue;
-    const message = subject as Message;
-    const { role, from, to, call, attempt } = message;
-    if (kind === 'send' && (role === 'request' || role === 'control') && isWanted(message))
-      tries.set([from, call, attempt].join(), { message, bar: { to, try: attempt, fromUs: atUs } });
-    if (kind !== 'deliver' || role !== 'reply') continue;
-    const asked = tries.get([to, call, attempt].join());
-    if (!asked || asked.bar.end || atUs >= limitOf(asked.message) || answeredUs.has([to, call].join()))
-      continue;
-    Object.assign(asked.bar, { untilUs: atUs, end: endOf(message) });
-    if (endOf(message) === 'answer') answeredUs.set([to, call].join(), atUs);
-  }
-  for (const { message, bar } of tries.values()) {
-    if (bar.end) continue;
-    const { from, call, callSlot } = message;
-    const wonUs = answeredUs.get([from, call].join());
-    const isOpen = world.nodes.find(({ id }) => id === from)?.calls.at(callSlot)?.id === call;
-    if (limitOf(message) <= (wonUs ?? nowUs))
-      Object.assign(bar, { untilUs: limitOf(message), end: 'timeout' });
-    else if (!isOpen) Object.assign(bar, { untilUs: wonUs ?? bar.fromUs, end: 'cancelled' });
-  }
-  return [...tries.values()];
+/** The oldest first. */
+export function triesOf(seen: Watched, isWanted: (sent: Message) => boolean): Try[] {
+  return sentOf(seen)
+    .filter(({ message }) => message.role !== 'note' && isWanted(message))
+    .map((sent) => ({ ...sent, bar: barOf(sent) }));
 }
 
 const SAMPLED = 6;
@@ -154,31 +133,30 @@ export function sampledRequests(
   stepUs = seen.secondUs / 2,
   originUs = 0,
 ): Try[][] {
-  const { node, nowUs, recent } = seen;
+  const { node, nowUs } = seen;
   let next = Math.max(
     Math.floor((nowUs - originUs) / stepUs) - SAMPLED + 1,
-    Math.ceil(((recent().at(0)?.atUs ?? 0) - originUs) / stepUs),
+    Math.ceil((knownSinceUs(seen) - originUs) / stepUs),
   );
-  const [arrived, chosen] = [new Set<number>(), new Set<number>()];
-  for (const { kind, subject, atUs } of recent()) {
-    if (kind !== 'deliver' && kind !== 'send') continue;
-    const message = subject as Message;
-    const { from, to, role, request } = message;
+  const [arrived, chosen] = [new Set<number>(), [] as Sent[]];
+  for (const sent of sentOf(seen)) {
+    const { from, to, role, request, sentAtUs } = sent.message;
     if (role !== 'request' || request === 0) continue;
-    if (kind === 'deliver' && to === node.id) arrived.add(request);
-    if (kind !== 'send' || from !== node.id || !arrived.delete(request)) continue;
-    const step = Math.floor((atUs - originUs) / stepUs);
-    // The request that the user follows is the newest of the sample.
-    if (request === seen.asked) {
-      chosen.add(request);
-      break;
-    }
-    if (step < next || !isTurn(message, step)) continue;
-    chosen.add(request);
+    if (to === node.id && !sent.fate) arrived.add(request);
+    if (from !== node.id || !arrived.delete(request)) continue;
+    const step = Math.floor((sentAtUs - originUs) / stepUs);
+    const isFollowed = request === seen.followed;
+    if (!isFollowed && (step < next || !isTurn(sent.message, step))) continue;
+    if (!chosen.some(({ message }) => message.request === request)) chosen.push(sent);
+    // The followed request is the newest of the sample.
+    if (isFollowed) break;
     next = step + 1;
   }
-  const tries = triesOf(seen, (sent) => chosen.has(sent.request) && isWanted(sent));
-  return [...chosen]
-    .map((request) => tries.filter(({ message }) => message.request === request))
+  return chosen
+    .map((first) =>
+      tripOf(seen, first)
+        .filter(({ message }) => message.role !== 'note' && isWanted(message))
+        .map((sent) => ({ ...sent, bar: barOf(sent) })),
+    )
     .filter((some) => some.length > 0);
 }

@@ -3,7 +3,7 @@ import type { Message } from '../../../kernel/index';
 import type { Arrow } from '../details/arrows';
 import type { Lent, Watched } from '../details/contract';
 import type { Screen, ScreenItem } from '../details/screen';
-import { askedAmong, sentOf, type Sent } from '../details/sent';
+import { followedAmong, sentOf, type Sent } from '../details/sent';
 import { lasting } from '../phrases';
 import { hasStoppedCalling } from './detail-calls';
 
@@ -64,7 +64,7 @@ function arrowOf({ kind, tookUs, reply }: End, { node, secondUs }: Watched): Arr
 export function answers(seen: Watched): Lent {
   const { node, nowUs, secondUs } = seen;
   const sent = sentOf(seen).filter(({ message }) => message.from === node.id && message.role === 'request');
-  const asked = askedAmong(seen, sent);
+  const asked = followedAmong(seen, sent);
   const ends = asked
     ? [endOf(asked, nowUs)].flat()
     : sent.flatMap((one) => endOf(one, nowUs)).filter(({ atUs }) => atUs > nowUs - STAYS * secondUs);

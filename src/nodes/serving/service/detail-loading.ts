@@ -41,9 +41,9 @@ function callerArrows(seen: Watched): Arrow[] {
   if (!last) return [];
   const back = { from: last.to, to: last.from };
   const arrows: Arrow[] = [{ from: last.from, to: last.to, text: 'requests', look: 'asks' }];
-  if (asked.some((one) => answerOf(one) && !hasFailed(seen, one)))
+  if (asked.some((one) => answerOf(one) && !hasFailed(one)))
     arrows.push({ ...back, text: 'responses', look: 'answers' });
-  if (asked.some((one) => hasFailed(seen, one))) arrows.push({ ...back, text: 'errors', look: 'wrong' });
+  if (asked.some((one) => hasFailed(one))) arrows.push({ ...back, text: 'errors', look: 'wrong' });
   return arrows;
 }
 

@@ -8,7 +8,7 @@ import type { CrowdPart } from '../../serving/details/crowd';
 import { NO_NUMBER } from '../../serving/details/log';
 import { isCutOff } from '../../serving/details/reach';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { answerOf, askedAmong, hasFailed, sentOf } from '../../serving/details/sent';
+import { answerOf, followedAmong, hasFailed, sentOf } from '../../serving/details/sent';
 import type { Slot } from '../../serving/details/slots';
 import type { Widget } from '../../serving/details/widgets';
 import { counted } from '../../serving/phrases';
@@ -187,11 +187,11 @@ function phone(readers: Watched): Lent {
   const screen = { is: 'screen', title: 'My feed', of: '', who: 'a follower of nova' } as const;
   const asked: Arrow = { from, to, text: 'get feed|get', look: 'asks' };
   const read =
-    askedAmong(
+    followedAmong(
       seen,
       sentOf(seen).filter(({ message }) => message.from === from),
-    ) ?? sentOf(seen).findLast((one) => one.message.from === from && (answerOf(one) ?? hasFailed(seen, one)));
-  if (!parts || (read && hasFailed(seen, read))) {
+    ) ?? sentOf(seen).findLast((one) => one.message.from === from && (answerOf(one) ?? hasFailed(one)));
+  if (!parts || (read && hasFailed(read))) {
     const items = [{ form: 'hole', text: 'The feed did not load' }] as const;
     return {
       widgets: [{ ...screen, items, verdict: { text: 'Gets an error.', stress: 'hurts' } }],
