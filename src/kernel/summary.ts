@@ -12,7 +12,7 @@ export type Glyph =
   | 'queue'
   | 'server';
 
-/** A value computed from the run's metrics over a short trailing window. */
+/** A value computed from the run's metrics over the window that the charts name. */
 export interface Reading {
   metric: string;
   /**

@@ -6,7 +6,7 @@ import type { Box, Size } from '../geometry';
 import { FLAT_CARD } from '../layout/sizes';
 import { ALARM_INKS, dimmed } from './dim';
 import { rendererOf, widgetsOf } from './renderers';
-import { box, group, text, type Ink, type Mark, type TextStyle } from './marks';
+import { around, box, group, text, type Ink, type Mark, type TextStyle } from './marks';
 import { withStrip } from './strip';
 import { widthOf } from '../text/text-width';
 import { nodeLook } from '../node-look';
@@ -38,7 +38,7 @@ export function headY({ height }: Size): number {
 
 interface Header {
   id: string;
-  /** The fault, age, role or setting shown beside the name. */
+  /** The fault, role or setting shown beside the name. */
   state: string;
   isFaulty: boolean;
   stateStyle: TextStyle;
@@ -48,18 +48,11 @@ interface Header {
   chip?: Ink;
 }
 
-/** The content of the header. A fault, or the age of what the card shows, stands in place of the settings. */
+/** The content of the header. A fault stands in place of the settings. */
 function headerOf({ summary, fault, details, width }: CardInput): Header {
-  const {
-    noun = '',
-    setting = '',
-    chip = '',
-    said,
-    past,
-  }: Partial<CardDetail> = details.cards[summary.id] ?? {};
+  const { noun = '', setting = '', chip = '', said }: Partial<CardDetail> = details.cards[summary.id] ?? {};
   const [state, tone] = statusOf(summary, fault);
   const { value, unit } = summary.headline;
-  // A client's own rate uses a different time window from the charts, and would contradict them.
   const headline =
     summary.signals && unit === '/s'
       ? { value: formatRate(summary.signals.throughput), says: throughputUnit(summary.signals) }
@@ -71,11 +64,9 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
     said: summary.life === 'down' ? null : (said ?? headline),
   };
   if (isFaulty) {
-    const age = summary.life === 'up' && width >= SHORT_CARD.width ? past?.at(-1) : undefined;
     const stateStyle: TextStyle = { ink: nodeLook(summary).label ?? 'you', isBold: true, size: 15 };
-    return { ...header, state: age === undefined ? state : `${state} · ${age}`, stateStyle };
+    return { ...header, state, stateStyle };
   }
-  if (past) return { ...header, state: past.at(-1) ?? '', stateStyle: { ink: 'ink', isBold: true } };
   if (!chip) return { ...header, state: setting, stateStyle: {} };
   const stateStyle: TextStyle = { size: 12, ink: summary.leads ? 'on-acc' : 'ink' };
   return { ...header, state: chip, stateStyle, chip: summary.leads ? 'acc' : 'line2' };
@@ -211,10 +202,20 @@ export function drawDetail(input: CardInput): Mark[] {
   return [...head, ...(past ? dimmed(body) : body), ...stripMarks];
 }
 
+/** Draws the age of the card's example, on the card's top edge, so that it takes no room from the content. */
+export function drawAge({ summary, details, width }: CardInput): Mark[] {
+  const { age = [] } = details.cards[summary.id] ?? {};
+  const style: TextStyle = { size: 12, ink: 'ink', align: 'middle' };
+  return fitText(age, { x: width / 2, y: 0 }, width - 2 * RESERVED.button - PAD, style).flatMap((label) => [
+    box(around(label, widthOf(label.text, style) + PAD, 17), 9, { fill: 'ground', stroke: 'link', thick: 1 }),
+    label,
+  ]);
+}
+
 /** Describes the detail for screen readers: the header, then a sentence and list entries for each widget. */
 export function describeDetail(input: CardInput): (readonly string[])[] {
   const { state, said } = headerOf(input);
-  const { widgets = [], strip } = input.details.cards[input.summary.id] ?? {};
-  const head = [state, said && labelledValueText(said), strip?.says[0]].filter(Boolean).join('; ');
+  const { widgets = [], strip, age } = input.details.cards[input.summary.id] ?? {};
+  const head = [state, said && labelledValueText(said), strip?.says[0], age?.[0]].filter(Boolean).join('; ');
   return [[head], ...widgets.map((one) => rendererOf(one)?.describe(one, input.details.nowUs) ?? [])];
 }

@@ -2,7 +2,7 @@
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { knobReaderOf } from '../../run/knob-reader';
 import { scopeOf, type SignalScope } from '../../scenario/lab/signals';
-import type { Lab } from '../../scenario/lab/types';
+import type { Lab, OpenedCard } from '../../scenario/lab/types';
 import { diagramOf, knobsOfVariant, omissionsOf, variantFigure } from '../../scenario/lab/variants';
 import { isLinkKnob, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import { extremesOf } from './knobs';
@@ -14,6 +14,8 @@ export interface VariantRun {
   lab: Lab;
   knobs: KnobValues;
   scope: SignalScope;
+  /** The cards that the page opens. */
+  opened: readonly OpenedCard[];
 }
 
 /** Each variant with the cards and charts that the page shows for it. */
@@ -22,10 +24,10 @@ export async function variantRuns(): Promise<VariantRun[]> {
     variants.map((variant) => {
       const knobs = knobsOfVariant(lesson, variant);
       const valueOf = knobReaderOf(sessionOf(lab, { knobs }));
-      const cards = diagramOf(lab, lesson, valueOf, variant.id)?.cards;
+      const { cards, opened = [] } = diagramOf(lab, lesson, valueOf, variant.id) ?? {};
       const unused = omissionsOf(lesson, valueOf, variant.id).unused?.nodes;
       const scope = { ...scopeOf(lab, cards, variantFigure(lesson, variant)?.metric), unused };
-      return { name: `${id}/${variant.id}`, lab, knobs, scope };
+      return { name: `${id}/${variant.id}`, lab, knobs, scope, opened };
     }),
   );
 }

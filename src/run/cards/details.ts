@@ -229,16 +229,21 @@ export function viewOfDetails(
     const [lendingKind, name] = parseBorrowedDetail(shows);
     const drawBorrowed = session.catalogue.detail?.(lendingKind)?.lends?.[name];
     if (drawBorrowed) {
-      const { arrows = [], period, ...detail } = drawBorrowed(baseContext);
-      drafts.push({ id, seen: baseContext, detail, arrows, period });
+      const { arrows = [], ...detail } = drawBorrowed(baseContext);
+      drafts.push({ id, seen: baseContext, detail, arrows });
       continue;
     }
     const sections = drawSections(kind, node, baseContext);
     const seen = shows.length > 0 ? baseContext : { ...baseContext, shows: [...sections.keys()] };
     const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : null;
-    const follows = kind.follows?.(seen);
-    const detail = { ...head, ...(follows && { follows }), widgets: [...sections.values()].flat() };
-    drafts.push({ id, seen, detail, arrows: kind.arrows?.(seen) ?? [], period: kind.period?.(seen) });
+    const [follows, period] = [kind.follows?.(seen), kind.period?.(seen)];
+    const detail = {
+      ...head,
+      ...(follows && { follows }),
+      ...(period && { period }),
+      widgets: [...sections.values()].flat(),
+    };
+    drafts.push({ id, seen, detail, arrows: kind.arrows?.(seen) ?? [] });
     const sampled = sampledWires(kind, seen);
     for (const wire of kind.wires?.(sampled, seen) ?? sampled) {
       const isKnown = wires.some(({ from, to }) => from === wire.from && to === wire.to);

@@ -7,7 +7,7 @@ import type { Arrow } from '../../nodes/serving/details/arrows';
 import type { Period, Watched } from '../../nodes/serving/details/contract';
 import type { Screen } from '../../nodes/serving/details/screen';
 import { ago } from '../../nodes/serving/details/slots';
-import type { CardDetail, Past, Widget } from '../../nodes/serving/details/widgets';
+import type { CardDetail, Widget } from '../../nodes/serving/details/widgets';
 import type { Session } from '../session';
 import {
   deathOfAll,
@@ -24,7 +24,6 @@ export interface Draft {
   seen: Watched;
   detail: CardDetail;
   arrows: readonly Arrow[];
-  period: Period | undefined;
 }
 
 /** In wall-clock seconds: an example that ended so long ago is past. */
@@ -41,11 +40,14 @@ const STOPPED: Readonly<Record<Obstacle['is'], Partial<Arrow>>> = {
   kill: { fate: 'turned-back', note: 'connection refused|refused' },
 };
 
-function pastLabel(nowUs: number, atUs: number | undefined, obstacle?: Obstacle): Past {
-  const before = obstacle && (atUs ?? 0) <= obstacle.sinceUs ? `before the ${obstacle.is}` : undefined;
-  if (atUs === undefined) return [before ?? 'earlier', 'earlier'];
-  const age = ago(nowUs - atUs);
-  return before ? [`${age}, ${before}`, age] : [age];
+/** Why an example no longer holds: the fault that came after it, or only its age. */
+type Past = { untilUs?: number; obstacle?: Obstacle };
+
+function ageLabel(nowUs: number, { untilUs, obstacle }: Past): string[] {
+  const before = obstacle && (untilUs ?? 0) <= obstacle.sinceUs ? `before the ${obstacle.is}` : undefined;
+  if (untilUs === undefined) return [before ?? 'earlier', 'earlier'];
+  const age = ago(nowUs - untilUs);
+  return [...(before ? [`example: ${age}, ${before}`, `${age}, ${before}`] : [`example: ${age}`]), age];
 }
 
 function showsTrouble({ verdict, status, items }: Screen): boolean {
@@ -72,26 +74,25 @@ function pastOfSilence(session: Session, { seen }: Draft): Past | undefined {
   const atUs = lastNewsUs(seen);
   const silentFromUs = atUs ?? seen.recent().at(0)?.atUs ?? 0;
   if (seen.nowUs - silentFromUs < SILENT_SEC * seen.secondUs) return undefined;
-  return pastLabel(seen.nowUs, atUs, obstacle);
+  return { untilUs: atUs, obstacle };
 }
 
 /** @param path the arrows of all cards that follow the same example */
 function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | undefined {
   const { nowUs, secondUs } = draft.seen;
-  const { fromUs = 0, untilUs } = draft.period ?? {};
+  const { fromUs = 0, untilUs } = draft.detail.period ?? {};
   const screens = draft.detail.widgets.filter((widget) => widget.is === 'screen');
   // The damage that a fault has done to a user lasts, so it stays in colour.
   const isTrouble = screens.some(showsTrouble);
   const isGoodNews = !isTrouble && screens.some(({ items }) => items.length > 0);
   const death = deathOfAll(presentNodesNamed(session, draft.id));
-  if (death && isGoodNews) return pastLabel(nowUs, untilUs, death);
+  if (death && isGoodNews) return { untilUs, obstacle: death };
   if (untilUs !== undefined) {
     const obstacle = newestObstacle(path.map(({ from, to }) => obstacleBetween(session, from, to)));
     // A request that was in flight at the fault may have begun after it at the next node.
     const isLast = nowUs - untilUs > SILENT_SEC * secondUs;
-    if (obstacle && (obstacle.sinceUs > fromUs || isLast) && !isTrouble)
-      return pastLabel(nowUs, untilUs, obstacle);
-    if (nowUs - untilUs > OLD_SEC * secondUs) return pastLabel(nowUs, untilUs);
+    if (obstacle && (obstacle.sinceUs > fromUs || isLast) && !isTrouble) return { untilUs, obstacle };
+    if (nowUs - untilUs > OLD_SEC * secondUs) return { untilUs };
   }
   return isGoodNews ? pastOfSilence(session, draft) : undefined;
 }
@@ -102,7 +103,11 @@ function withoutGoneUser(session: Session, draft: Draft): Draft {
   if (!deathOfAll(members) || !session.sim.kindOf(members[0]).isSource) return draft;
   const widgets = draft.detail.widgets.filter((one) => one.is !== 'screen' || !showsTrouble(one));
   if (widgets.length === draft.detail.widgets.length) return draft;
-  return { ...draft, detail: { ...draft.detail, widgets }, arrows: [], period: undefined };
+  return {
+    ...draft,
+    detail: { ...draft.detail, widgets, follows: undefined, period: undefined },
+    arrows: [],
+  };
 }
 
 /** The arrow as it can be drawn across an obstacle, if at all. */
@@ -119,10 +124,14 @@ function blockedArrow(session: Session, arrow: Arrow, obstacle: Obstacle, period
   }
   // Even a dimmed arrow would hide the cut that the link shows.
   if (obstacle.is === 'cut') return [];
-  return { ...arrow, isPast: true, note: note ?? pastLabel(0, undefined, obstacle).join('|') };
+  return { ...arrow, isPast: true, note: note ?? ageLabel(0, { obstacle }).join('|') };
 }
 
-function presentArrows(session: Session, { seen, arrows, period }: Draft, isPast: boolean): Arrow[] {
+function presentArrows(
+  session: Session,
+  { seen, arrows, detail: { period } }: Draft,
+  isPast: boolean,
+): Arrow[] {
   const stopped: Arrow[] = [];
   return arrows.flatMap((arrow) => {
     // A request that did not arrive has no response.
@@ -145,16 +154,20 @@ function withoutPlaceholder(widget: Widget): Widget {
     : { ...widget, off: undefined };
 }
 
-function presentDetail(session: Session, { id, detail }: Draft, past: Past | undefined): CardDetail {
+function presentDetail(session: Session, { id, seen, detail }: Draft, past: Past | undefined): CardDetail {
+  const { period } = detail;
   const isDown = deathOfAll(presentNodesNamed(session, id)) !== undefined;
   const widgets = isDown
     ? detail.widgets.filter(({ is }) => !ACTIVITY.includes(is)).map(withoutPlaceholder)
     : detail.widgets;
-  if (!past) return { ...detail, widgets };
+  const isBeforeWindow = (period?.untilUs ?? Infinity) < seen.window.fromUs;
+  if (!past)
+    return { ...detail, widgets, ...(isBeforeWindow && { age: ageLabel(seen.nowUs, period ?? {}) }) };
+  const age = ageLabel(seen.nowUs, past);
   // Beside a screen, the other widgets show the node's present state.
   return widgets.some(({ is }) => is === 'screen')
-    ? { ...detail, widgets: widgets.map((one) => (one.is === 'screen' ? { ...one, past } : one)) }
-    : { ...detail, widgets, past };
+    ? { ...detail, age, widgets: widgets.map((one) => (one.is === 'screen' ? { ...one, past: true } : one)) }
+    : { ...detail, age, widgets, past: true };
 }
 
 /** @param all the drafts of all expanded cards */

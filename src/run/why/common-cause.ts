@@ -34,7 +34,7 @@ export interface AffectedRequests {
 }
 
 export interface CommonCause extends RequestCause {
-  /** The number of the newest request with this cause. */
+  /** The number of a recent request with this cause. It stays for some time, because cards show it too. */
   example: number;
   /** The requests that it is about, as far as they were sent since `scannedFromUs`. */
   affected: AffectedRequests;
@@ -64,26 +64,40 @@ function recentScan(traced: TraceSource, nowUs: number, earliestUs: number): Sca
   return scanner.advance(nowUs);
 }
 
-/** The affected requests that ended last or still wait, the oldest first. */
-export function recentlyAffected(
+function isAffectedIn(
   scan: Scan,
-  { clients, outcome, slowUs, sinceUs }: AffectedRequests,
-): ScannedRequest[] {
+  { clients, outcome, slowUs }: AffectedRequests,
+  request: ScannedRequest,
+): boolean {
+  const { start, end, entries, refusals } = request;
   // Records that travel in the batch of another request have no trace of their own.
-  const isTheirs = ({ start, entries, refusals }: ScannedRequest): boolean =>
-    clients.includes(start.node) && entries.length + refusals.length > 0;
-  const isAffected = ({ start, end }: ScannedRequest): boolean => {
-    if (outcome === 'slow') return (end?.atUs ?? scan.untilUs) - start.atUs > slowUs;
-    return (
-      end !== null &&
-      (outcome === 'fallback' ? end.status === 'degraded' : !isGood(end.status) && end.status !== 'cancelled')
-    );
-  };
+  if (!clients.includes(start.node) || entries.length + refusals.length === 0) return false;
+  if (outcome === 'slow') return (end?.atUs ?? scan.untilUs) - start.atUs > slowUs;
+  return (
+    end !== null &&
+    (outcome === 'fallback' ? end.status === 'degraded' : !isGood(end.status) && end.status !== 'cancelled')
+  );
+}
+
+/** The last request that was affected by a time, or else the first one after it. */
+function affectedAround(scan: Scan, affected: AffectedRequests, us: number): ScannedRequest | undefined {
+  const { outcome, slowUs, sinceUs } = affected;
+  const all = (outcome === 'slow' ? [...scan.requests.values()] : scan.ended).filter(
+    (one) => (one.end?.atUs ?? Infinity) >= sinceUs && isAffectedIn(scan, affected, one),
+  );
+  return (
+    all.findLast(({ start, end }) => (outcome === 'slow' ? start.atUs + slowUs : (end?.atUs ?? 0)) <= us) ??
+    all.at(0)
+  );
+}
+
+/** The affected requests that ended last or still wait, the oldest first. */
+export function recentlyAffected(scan: Scan, affected: AffectedRequests): ScannedRequest[] {
+  const { outcome, sinceUs } = affected;
+  const isAffected = (one: ScannedRequest): boolean => isAffectedIn(scan, affected, one);
   const waiting =
     outcome === 'slow'
-      ? [...scan.pending].filter(
-          (one) => isAffected(one) && isTheirs(one) && !hasResponse(one) && !hasSourceEnded(scan, one),
-        )
+      ? [...scan.pending].filter((one) => isAffected(one) && !hasResponse(one) && !hasSourceEnded(scan, one))
       : [];
   const ended: ScannedRequest[] = [];
   let fromUs = waiting.length > 0 ? Math.max(sinceUs, scan.untilUs - RECENT_US) : sinceUs;
@@ -91,7 +105,7 @@ export function recentlyAffected(
     const one = scan.ended[i];
     const endUs = one.end?.atUs ?? 0;
     if (endUs < fromUs) break;
-    if (!isAffected(one) || !isTheirs(one)) continue;
+    if (!isAffected(one)) continue;
     ended.push(one);
     fromUs = Math.max(fromUs, endUs - RECENT_US);
   }
@@ -122,11 +136,15 @@ export function evidenceFor(scan: Scan, requests: readonly ScannedRequest[]): Ev
   });
 }
 
-/** @returns null when no cause has a majority */
+/**
+ * @param holdUs how long an example stays
+ * @returns null when no cause has a majority
+ */
 export function findCommonCause(
   traced: TraceSource,
   nowUs: number,
   affected: AffectedRequests,
+  holdUs: number,
 ): CommonCause | null {
   const scan = recentScan(traced, nowUs, affected.sentSinceUs);
   const requests = recentlyAffected(scan, affected);
@@ -146,7 +164,17 @@ export function findCommonCause(
   if (!shared || shared[0].reason === 'unknown') return null;
   const alike = largestGroup(shared, (cause) => `${cause.reason} ${byReason(cause)}`);
   const newest = alike[alike.length - 1];
-  return { ...newest, ...sharedNames(evidence, newest, alike), affected, scannedFromUs: scan.fromUs };
+  const held = affectedAround(scan, affected, nowUs - (nowUs % holdUs));
+  const own = held && findRequestCause(evidenceFor(scan, [held]), actions, held);
+  const isAlike = own && alike.some(({ reason, part }) => reason === own.reason && part === own.part);
+  const example = held && isAlike ? held.number : newest.example;
+  return {
+    ...newest,
+    ...sharedNames(evidence, newest, alike),
+    example,
+    affected,
+    scannedFromUs: scan.fromUs,
+  };
 }
 
 function largestGroup<T>(items: readonly T[], keyOf: (item: T) => string): T[] {

@@ -10,7 +10,7 @@ import type { Diagram } from '../../../drawing/layout/types';
 import { replacedLinks, describeArrow } from '../../../drawing/widgets/arrows';
 import type { Scene } from '../../../drawing/diagram/scene';
 import type { Size } from '../../../drawing/geometry';
-import { drawDetail, drawPhone, headY, describeDetail } from '../../../drawing/widgets/card';
+import { drawAge, drawDetail, drawPhone, headY, describeDetail } from '../../../drawing/widgets/card';
 import type { Mark } from '../../../drawing/widgets/marks';
 import { drawWires } from '../../../drawing/widgets/wires';
 import { playsFast } from '../../state/run/plays-fast';
@@ -91,6 +91,7 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
         data-phone={phone ? '' : undefined}
       >
         {!isRunning && <Drawing marks={marks} />}
+        <Drawing marks={drawAge(cardInput)} />
         <NodeTargets marks={marks} />
       </svg>
       <div className="visually-hidden">

@@ -2,7 +2,7 @@
 import type { RunDescription, SummaryView, DetailsView } from '../../../protocol/messages';
 import { cardSummary } from '../../../drawing/diagram/group-summary';
 import type { Scene } from '../../../drawing/diagram/scene';
-import { drawDetail } from '../../../drawing/widgets/card';
+import { drawAge, drawDetail } from '../../../drawing/widgets/card';
 import { drawWires } from '../../../drawing/widgets/wires';
 import type { Diagram } from '../../../drawing/layout/types';
 import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
@@ -35,13 +35,9 @@ export function drawDetails(
       card.id,
       summaries.filter(({ id }) => card.nodes.includes(id)),
     );
-    if (summary)
-      drawMarks(
-        pen,
-        drawDetail({ ...card, summary, fault: faultOn(card.id), details, isFast }),
-        tokens,
-        card,
-      );
+    if (!summary) continue;
+    const input = { ...card, summary, fault: faultOn(card.id), details, isFast };
+    drawMarks(pen, [...drawDetail(input), ...drawAge(input)], tokens, card);
   }
   drawMarks(pen, drawWires(details, links, scene, diagram), tokens);
 }

@@ -15,10 +15,7 @@ const GAP = 7;
 const PAD = 13;
 /** `least` is the minimum height for a whole phone. `caption` and `line` are the heights of the texts below it. */
 const PHONE = { width: 240, least: 220, caption: 24, line: 15 };
-/** The card's close button takes this much of the phone's top edge. */
-const CORNER = 34;
 const LONGEST_SIGNALS = '00 ok/s, 100 % errors';
-const PAST_STYLE: TextStyle = { ink: 'ink', isBold: true };
 const VERDICT_INKS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 
 const showsError = ({ state, form }: Item): boolean => state === 'harm' || form === 'hole';
@@ -61,22 +58,16 @@ function screenMarks({ title, status, items, verdict, past }: Screen, { x, y, wi
     ...itemsMarks(items, { x: left, y: y + 64, width: room, height: bottom - y - 64 - 6 }),
     ...lines.map((one) => ({ ...one, y: one.y + bottom + 8 })),
   ];
-  if (!past) return [box(around({ x: middle, y: y + 14 }, 48, 6), 3, { fill: 'line2' }), ...content];
-  const label = fitText(past, { x: middle, y: y + 20 }, width - 2 * CORNER, {
-    ...PAST_STYLE,
-    align: 'middle',
-  });
-  return [...label, ...dimmed(content)];
+  return [
+    box(around({ x: middle, y: y + 14 }, 48, 6), 3, { fill: 'line2' }),
+    ...(past ? dimmed(content) : content),
+  ];
 }
 
 function stripMarks({ title, status, items, verdict, past }: Screen, { width, height }: Size): Mark[] {
   if (height < 24) return [];
-  if (past) {
-    const age = { text: past.at(-1) ?? '', stress: 'calm' } as const;
-    return dimmed(
-      stripMarks({ is: 'screen', who: '', title, status, items, verdict: age }, { width, height }),
-    );
-  }
+  if (past)
+    return dimmed(stripMarks({ is: 'screen', who: '', title, status, items, verdict }, { width, height }));
   const [stripHeight, item] = [Math.min(height, 60), sortByPriority(items).at(0)];
   const [y, left, room] = [stripHeight / 2, 36, width - 46];
   const textStyle: TextStyle = { size: 15, isBold: true, ink: VERDICT_INKS[verdict?.stress ?? 'calm'] };
@@ -168,8 +159,8 @@ export const drawer: WidgetRenderer<Screen> = {
   widthNeeds: () => ({ least: 190, grows: 0 }),
   draw: (screen, context) => draw(withSteadyTexts(screen, context), context),
   asPhone: (screen, card, summary) => asPhone(withSteadyTexts(screen, card), card, summary),
-  describe: ({ title, who, status, items, verdict, past }) => [
-    [`A phone: ${who}`, past?.[0], title, status, verdict?.text].filter(Boolean).join('; '),
+  describe: ({ title, who, status, items, verdict }) => [
+    [`A phone: ${who}`, title, status, verdict?.text].filter(Boolean).join('; '),
     ...items.map(({ text: words, small, end }) => [words, small, end].filter(Boolean).join(', ')),
   ],
 };

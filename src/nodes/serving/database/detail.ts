@@ -6,6 +6,7 @@ import { defineDetail, type KindDetail, type Seen, type Watched } from '../detai
 import type { CardDetail, Wire } from '../details/widgets';
 import { NO_NUMBER } from '../details/notes';
 import { seatsOf, type Seats } from '../details/seats';
+import { keyOf, sentOf } from '../details/sent';
 import { firstKeys, keyWord, rowOf, valueWord, type Slot, type Slots } from '../details/slots';
 import { DATABASE } from '../kinds';
 import { grouped, lasting } from '../phrases';
@@ -33,15 +34,14 @@ function readsOf({ state: { station } }: Database): Map<number, Message[]> {
 }
 
 /** The reads of a key that were refused since a time. */
-function refusedSince({ recent, node }: Database, key: number, fromUs: number): number {
-  let [count, arrivedIn] = [0, -1];
-  for (const { kind, subject, atUs, event } of recent()) {
-    if (atUs < fromUs || (kind !== 'deliver' && kind !== 'send')) continue;
-    const message = subject as Message;
-    if (kind === 'deliver' && message.to === node.id && clientFields(message).key === key) arrivedIn = event;
-    if (kind === 'send' && event === arrivedIn && message.status === 'rejected') count++;
-  }
-  return count;
+function refusedSince(seen: Database, key: number, fromUs: number): number {
+  return sentOf(seen).filter(
+    (sent) =>
+      sent.message.to === seen.node.id &&
+      keyOf(sent) === key &&
+      sent.reply?.message.status === 'rejected' &&
+      sent.reply.message.sentAtUs >= fromUs,
+  ).length;
 }
 
 /** The key with the most reads in the database, their number, and that of its reads that were refused meanwhile. */
@@ -147,17 +147,15 @@ function funnel({ rate, shows, params, windowSec }: Database): Slots | null {
 }
 
 /** Tells whether a read was sent while the answer to another read of its key was still awaited. */
-function isNeedless(read: Message, { recent }: Watched): boolean {
-  const open = new Map<string, number>();
-  for (const { kind, subject } of recent()) {
-    const other = subject as Message;
-    if (other === read) break;
-    if (kind === 'deliver' && other.from === read.to) open.delete(`${other.to} ${other.call}`);
-    const isSame = kind === 'send' && other.to === read.to && other.type === 'read';
-    if (isSame && clientFields(other).key === clientFields(read).key)
-      open.set(`${other.from} ${other.call}`, other.deadlineUs);
-  }
-  return [...open.values()].some((untilUs) => untilUs === 0 || untilUs > read.sentAtUs);
+function isNeedless(read: Message, seen: Watched): boolean {
+  return sentOf(seen).some(
+    ({ message, endedUs = Infinity }) =>
+      message.to === read.to &&
+      message.type === 'read' &&
+      clientFields(message).key === clientFields(read).key &&
+      message.sentAtUs < read.sentAtUs &&
+      endedUs > read.sentAtUs,
+  );
 }
 
 const item: KindDetail<DatabaseState, Params>['item'] = (message, seen) => {

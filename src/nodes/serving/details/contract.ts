@@ -75,11 +75,10 @@ export interface Seen<S = unknown, P = unknown> extends Watched<P> {
   state: Readonly<S>;
 }
 
-/** When the example that a card follows began and ended. `untilUs` is left out while it goes on. */
-export type Period = { fromUs: number; untilUs?: number };
+export type Period = NonNullable<CardDetail['period']>;
 
 /** A detail view that one kind provides for the card of another, with the messages of the example that it follows. */
-export type Lent = CardDetail & { arrows?: readonly Arrow[]; period?: Period };
+export type Lent = CardDetail & { arrows?: readonly Arrow[] };
 
 /** One named part of a detail view. Returns its widgets, or null if it does not apply with the node's parameters. */
 type Part<T> = (seen: T) => Widget | readonly Widget[] | null;

@@ -1,5 +1,4 @@
 /** What has become of the requests of a traffic source, with an item for each. */
-import { US_PER_S } from '../../../kernel/index';
 import type { Watched } from './contract';
 import type { List } from './slots';
 
@@ -10,17 +9,16 @@ function itemsOf(count: number, look: List['items'][number]['look']): List['item
   return Array.from({ length: Math.min(MOST, count) }, () => ({ text: '', look }));
 }
 
-/** The requests that have ended in one second: the last one, or one that is so many seconds older. */
-export function outcomesOf({ count }: Watched, older = 0): List {
+/** The requests that have ended in the charts' window, or in the one that is so many windows older. */
+export function outcomesOf({ count, nowUs, window, windowSec }: Watched, older = 0): List {
+  const since = (how: string, us: number): number => count(`requests.${how}`, Math.max(0, nowUs - us));
+  const backUs = older * (window.toUs - window.fromUs);
   const ended = (how: string): number =>
-    Math.round(
-      count(`requests.${how}`, (older + 1) * US_PER_S) -
-        (older && count(`requests.${how}`, older * US_PER_S)),
-    );
+    Math.round(since(how, window.fromUs - backUs) - since(how, window.toUs - backUs));
   const [answered, failed] = [ended('completed'), ended('timedOut') + ended('rejected') + ended('failed')];
   return {
     title: failed > 0 ? `${failed} of ${answered + failed} failed` : `${answered} succeeded`,
-    note: older > 0 ? `${older} s earlier` : 'last second',
+    note: older > 0 ? `${Number((older * windowSec).toFixed(1))} s earlier` : `in ${windowSec} s`,
     stress: failed > 0 ? 'hurts' : 'calm',
     items: [...itemsOf(failed, 'failed'), ...itemsOf(answered, 'asks')],
     total: failed + answered,

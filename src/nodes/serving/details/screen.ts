@@ -1,6 +1,6 @@
 /** The widget *screen*: what one person sees on a phone. Alone in an upright card, it makes the card a phone. */
 import type { Names } from './contract';
-import type { Past, Stress } from './widgets';
+import type { Stress } from './widgets';
 
 export type ScreenItem = {
   /** It tells an item that moves from a new one. */
@@ -38,7 +38,8 @@ export type Screen = {
   items: readonly ScreenItem[];
   /** `calm` is good news. */
   verdict?: { text: string; stress: Stress };
-  past?: Past;
+  /** It no longer holds, and fades. The run sets it. */
+  past?: true;
 };
 
 /** The number of a write in the lab's words: with `€#` as its word `value`, 58 is `€58`. */

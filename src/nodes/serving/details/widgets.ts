@@ -86,9 +86,6 @@ export type Wire = {
  */
 export type Strip = { is: 'off' | 'on' | 'costs'; says: readonly string[] };
 
-/** When something took place that no longer holds, longest wording first: `4 s ago`. The run sets it, and no kind. */
-export type Past = readonly string[];
-
 /** Everything that an expanded card shows. */
 export type CardDetail = {
   /** A noun to put before a node id that does not explain itself: `lock server`. */
@@ -102,7 +99,11 @@ export type CardDetail = {
   said?: LabelledValue;
   /** Describes the example that the card follows, such as one request. */
   follows?: string;
-  /** Set when all its widgets show an example that is past. */
-  past?: Past;
+  /** When that example began and ended. `untilUs` is left out while it goes on. */
+  period?: { fromUs: number; untilUs?: number };
+  /** The age of that example once it is older than the charts' window, longest wording first. The run sets it. */
+  age?: readonly string[];
+  /** All its widgets show an example that no longer holds, and fade. The run sets it. */
+  past?: true;
   widgets: readonly Widget[];
 };

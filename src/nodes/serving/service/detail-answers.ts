@@ -3,7 +3,7 @@ import type { Message } from '../../../kernel/index';
 import type { Arrow } from '../details/arrows';
 import type { Lent, Watched } from '../details/contract';
 import type { Screen, ScreenItem } from '../details/screen';
-import { followedAmong, sentOf, type Sent } from '../details/sent';
+import { answerOf, followedAmong, sentOf, type Sent } from '../details/sent';
 import { lasting } from '../phrases';
 import { hasStoppedCalling } from './detail-calls';
 
@@ -36,13 +36,11 @@ const KINDS: readonly (Pick<Arrow, 'text' | 'look'> & Pick<Screen, 'verdict'> & 
 /** `kind` is a place in `KINDS`. */
 type End = { kind: number; atUs: number; tookUs: number; reply?: Message };
 
-function endOf({ message: { sentAtUs, deadlineUs }, reply }: Sent, nowUs: number): End | [] {
-  const limitUs = deadlineUs > 0 ? deadlineUs : Infinity;
-  const atUs = Math.min(reply?.arrivedUs ?? Infinity, limitUs);
-  if (atUs > nowUs) return [];
-  const got = atUs < limitUs ? reply?.message : undefined;
-  const kind = got?.status === 'completed' ? 0 : got?.status === 'degraded' ? 1 : 2;
-  return { kind, atUs, tookUs: atUs - sentAtUs, reply: got };
+function endOf(sent: Sent): End | [] {
+  const [{ message, endedUs }, reply] = [sent, answerOf(sent)];
+  if (endedUs === undefined) return [];
+  const kind = reply?.status === 'completed' ? 0 : reply?.status === 'degraded' ? 1 : 2;
+  return { kind, atUs: endedUs, tookUs: endedUs - message.sentAtUs, reply };
 }
 
 function arrowOf({ kind, tookUs, reply }: End, { node, secondUs }: Watched): Arrow[] {
@@ -66,8 +64,8 @@ export function answers(seen: Watched): Lent {
   const sent = sentOf(seen).filter(({ message }) => message.from === node.id && message.role === 'request');
   const asked = followedAmong(seen, sent);
   const ends = asked
-    ? [endOf(asked, nowUs)].flat()
-    : sent.flatMap((one) => endOf(one, nowUs)).filter(({ atUs }) => atUs > nowUs - STAYS * secondUs);
+    ? [endOf(asked)].flat()
+    : sent.flatMap(endOf).filter(({ atUs }) => atUs > nowUs - STAYS * secondUs);
   const screen = { is: 'screen', title: 'Web shop', of: '', who: 'one of the users' } as const;
   const to = sent.at(-1)?.message.to;
   // Once a breaker is open, the errors that led to it no longer say what users get.

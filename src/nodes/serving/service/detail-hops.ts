@@ -5,7 +5,7 @@ import type { Bar } from '../details/attempts';
 import type { Period, Seen, Watched } from '../details/contract';
 import { isWell } from '../details/notes';
 import { isCutOff } from '../details/reach';
-import { sentOf } from '../details/sent';
+import { hasFailed, isAnswered, knownSinceUs, periodOf } from '../details/sent';
 import type { Slot, Slots } from '../details/slots';
 import { triesOf, type Parts, type Try } from '../details/tries';
 import type { Widget } from '../details/widgets';
@@ -27,13 +27,11 @@ const CALM_SEC = 1;
 /** The places of three servers along the edge of their card. */
 const PLACES = { first: 0.33, all: 0.66 };
 
-const hasFailed = ({ end }: Bar): boolean => end !== undefined && end !== 'answer';
-const hasResponse = ({ end }: Bar): boolean => end === 'answer' || end === 'error' || end === 'refused';
 const endOf = ({ root }: Trip): number => root.bar.untilUs ?? 0;
-const hasError = ({ hops }: Trip): boolean => hops.flat().some(({ bar }) => hasFailed(bar));
+const hasError = ({ hops }: Trip): boolean => hops.flat().some(hasFailed);
 
 function choose(seen: Watched): Trip | undefined {
-  const { world, nowUs, secondUs, troubleUs, recent } = seen;
+  const { world, nowUs, secondUs, troubleUs } = seen;
   const byRequest = new Map<number, Try[]>();
   for (const one of triesOf(seen, ({ role, request }) => role === 'request' && request > 0)) {
     const { request } = one.message;
@@ -47,13 +45,12 @@ function choose(seen: Watched): Trip | undefined {
     const depths = [...new Set(below.map(({ message }) => message.hops))];
     return { root, hops: depths.map((depth) => below.filter(({ message }) => message.hops === depth)) };
   });
-  const asked = trips.find(({ root }) => root.message.request === seen.asked);
+  const asked = trips.find(({ root }) => root.message.request === seen.followed);
   if (asked) return asked;
   const ended = trips.filter(({ root }) => root.bar.end);
   // A break and its fix are the same run up to the first error.
   const isKnown =
-    troubleUs !== null &&
-    troubleUs >= Math.max(nowUs - STAYS_SEC.first * secondUs, recent().at(0)?.atUs ?? 0);
+    troubleUs !== null && troubleUs >= Math.max(nowUs - STAYS_SEC.first * secondUs, knownSinceUs(seen));
   const first = isKnown
     ? ended.find((trip) => trip.root.bar.fromUs >= troubleUs && hasError(trip))
     : undefined;
@@ -93,13 +90,11 @@ export function followedTrip(seen: Watched): string | undefined {
 }
 
 export function tripPeriod(seen: Watched): Period | undefined {
-  const bar = tripOf(seen)?.root.bar;
-  return bar && { fromUs: bar.fromUs, untilUs: bar.untilUs };
+  const trip = tripOf(seen);
+  return trip && periodOf(trip.root);
 }
 
-function isLost(seen: Watched, { message }: Try): boolean {
-  return sentOf(seen).some((sent) => sent.message === message && sent.fate === 'lost');
-}
+const isLost = ({ fate }: Try): boolean => fate === 'lost';
 
 /** The name under which an instance is called: `pay` for `pay2`. */
 function serviceOf(id: string, { world, named }: Watched): string {
@@ -110,40 +105,39 @@ function serviceOf(id: string, { world, named }: Watched): string {
 }
 
 function notesOf({ root, hops }: Trip, { node, named }: Watched): string[] {
-  const last = (hops.at(-1)?.at(-1) ?? root).bar;
-  const guard = named(last.to).map(breakerOf).at(0);
-  if (guard && guard.mode !== 'closed' && hasFailed(last) && hasResponse(last))
-    return [`the breaker of ${last.to} rejected the call`, 'rejected by a breaker'];
+  const last = hops.at(-1)?.at(-1) ?? root;
+  const guard = named(last.bar.to).map(breakerOf).at(0);
+  if (guard && guard.mode !== 'closed' && hasFailed(last) && isAnswered(last))
+    return [`the breaker of ${last.bar.to} rejected the call`, 'rejected by a breaker'];
   if (hops.length > 0 && breakerOf(node)?.mode === 'open')
     return ['sent before the breaker opened', 'sent before it opened'];
-  const deepest = (hops.at(-1) ?? []).map(({ bar }) => bar);
-  const [bad, good] = [deepest.filter(hasFailed), deepest.find(({ end }) => end === 'answer')];
+  const deepest = hops.at(-1) ?? [];
+  const [bad, good] = [deepest.filter(hasFailed), deepest.find(({ outcome }) => outcome === 'answer')?.bar];
   if (bad.length === 0) return [];
-  if (good) return [`${bad[0].to} failed, the retry went to ${good.to}`, `${good.to} took the retry`];
-  if (!bad.some(hasResponse)) return [`${bad[0].to} did not respond`];
+  const { to } = bad[0].bar;
+  if (good) return [`${to} failed, the retry went to ${good.to}`, `${good.to} took the retry`];
+  if (!bad.some(isAnswered)) return [`${to} did not respond`];
   if (retryOf(node)?.settings.budget)
     return hops.flat().some(({ bar }) => bar.try > 1)
       ? ['each retry has spent a token', 'retries spent tokens']
       : ['no whole token, so no retry', 'no token: no retry'];
   return bad.length === 1
-    ? [`the error of ${bad[0].to} goes all the way back`, `error from ${bad[0].to}`]
+    ? [`the error of ${to} goes all the way back`, `error from ${to}`]
     : ['each sidecar retries all calls below it', 'retries multiply'];
 }
 
 /** The servers at the end of the chain, with what each did for the request. */
 function servers(seen: Watched, trip?: Trip): Slots {
   const slots = seen.members.map((server, column): Slot => {
-    const bars = (trip?.hops.at(-1) ?? []).flatMap((one) =>
-      one.bar.to === server.id && !isLost(seen, one) ? one.bar : [],
-    );
-    const [tile, errors] = [{ id: server.id, title: server.id, column }, bars.filter(hasFailed).length];
+    const calls = (trip?.hops.at(-1) ?? []).filter((one) => one.bar.to === server.id && !isLost(one));
+    const [tile, errors] = [{ id: server.id, title: server.id, column }, calls.filter(hasFailed).length];
     if (!server.up || isCutOff(seen.world, server))
       return { ...tile, state: 'off', note: [server.up ? 'isolated' : 'down'] };
     if (errors > 0)
       return { ...tile, state: 'stale', note: [errors > 1 ? `fails ${errors} times` : 'fails'] };
     if (!isWell(server))
       return { ...tile, state: 'off', note: [server.params.failureRatio === 1 ? 'failing' : 'degraded'] };
-    return bars.some(({ end }) => end)
+    return calls.some(({ outcome }) => outcome)
       ? { ...tile, state: 'hit', note: ['responds'] }
       : { ...tile, state: 'dim' };
   });
@@ -171,7 +165,7 @@ function sidecarCalls(seen: Service, trip?: Trip): Parts {
     ...(callees.every(({ params }) => params.downstream === '') && { callees: callees.map(({ id }) => id) }),
   };
   const chart = { is: 'attempts', form: 'parts', proxy } as const;
-  if (!trip || isLost(seen, trip.root)) return { ...chart, spanUs: secondUs, rows: [] };
+  if (!trip || isLost(trip.root)) return { ...chart, spanUs: secondUs, rows: [] };
   const { root, hops: all } = trip;
   const own = all.flat().filter(({ message }) => members.some(({ id }) => id === message.from));
   const bars = own.map((one): Bar => {
@@ -191,7 +185,7 @@ function sidecarCalls(seen: Service, trip?: Trip): Parts {
         request: root.message.request,
         fromUs,
         untilUs,
-        hasFailed: hasFailed(root.bar),
+        hasFailed: hasFailed(root),
         lanes,
         notes: notesOf(trip, seen),
       },
@@ -200,19 +194,18 @@ function sidecarCalls(seen: Service, trip?: Trip): Parts {
 }
 
 /** The calls between two cards, and how they have ended. */
-function pairOf(seen: Watched, [from, to]: readonly string[], tries: readonly Try[], first: string): Arrow[] {
-  const responses = tries.filter(({ bar }) => hasResponse(bar));
-  const errors = responses.filter(({ bar }) => hasFailed(bar)).length;
+function pairOf([from, to]: readonly string[], tries: readonly Try[], first: string): Arrow[] {
+  const responses = tries.filter(isAnswered);
+  const errors = responses.filter(hasFailed).length;
   const call: Arrow = {
     from,
     to,
     text: tries.length > 1 ? counted(tries.length, 'call') : first,
     look: tries.length > 1 ? 'repeat' : 'asks',
   };
-  if (responses.length === 0 && tries.some(({ bar, message }) => !bar.end && message.request === seen.asked))
-    return [call];
+  if (responses.length === 0 && tries.some(({ outcome }) => !outcome)) return [call];
   if (responses.length === 0)
-    return tries.every((one) => isLost(seen, one))
+    return tries.every(isLost)
       ? [{ ...call, fate: 'lost' }]
       : [{ ...call, note: 'no response in time|no response' }];
   const back = { from: to, to: from };
@@ -229,25 +222,24 @@ export function tripArrows(seen: Watched): Arrow[] {
     const [from, to] = [tries[0].message.from, tries[0].bar.to].map((id) => serviceOf(id, seen));
     const callees = seen.named(to);
     if (callees.some(({ params }) => params.downstream !== ''))
-      return pairOf(seen, [from, to], tries, 'call').map((arrow, i) => ({
+      return pairOf([from, to], tries, 'call').map((arrow, i) => ({
         ...arrow,
         across: 0.33 + 0.25 * i,
       }));
     return callees.flatMap(({ id }, i): Arrow | [] => {
-      const bars = tries.flatMap(({ bar }) => (bar.to === id ? bar : []));
-      if (bars.length === 0) return [];
+      const calls = tries.filter(({ bar }) => bar.to === id);
+      if (calls.length === 0) return [];
       const [across, isRetry] = [
         PLACES.first + (PLACES.all * i) / Math.max(3, callees.length),
-        bars[0].try > 1,
+        calls[0].bar.try > 1,
       ];
-      if (tries.every((one) => one.bar.to !== id || isLost(seen, one)))
-        return { from, to, across, text: 'call', look: 'asks', fate: 'lost' };
-      if (bars.length > 1) return { from, to, across, text: counted(bars.length, 'call'), look: 'repeat' };
+      if (calls.every(isLost)) return { from, to, across, text: 'call', look: 'asks', fate: 'lost' };
+      if (calls.length > 1) return { from, to, across, text: counted(calls.length, 'call'), look: 'repeat' };
       if (isRetry) return { from, to, across, text: 'retry', look: 'repeat' };
-      return hasFailed(bars[0])
+      return hasFailed(calls[0])
         ? { from, to, across, text: 'call fails', look: 'wrong' }
         : { from, to, across, text: 'call', look: 'asks' };
     });
   });
-  return [...pairOf(seen, [trip.root.message.from, seen.node.id], [trip.root], 'request'), ...below];
+  return [...pairOf([trip.root.message.from, seen.node.id], [trip.root], 'request'), ...below];
 }

@@ -1,5 +1,5 @@
 /** What the load of a service means for its callers and callees, in a few words. */
-import { stateOf, type Message } from '../../../kernel/index';
+import { stateOf } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { Seen, Watched } from '../details/contract';
 import type { Wire } from '../details/widgets';
@@ -43,10 +43,9 @@ function atLastRefusal(seen: Service): Seat[] {
       reply?.message.from === node.id && reply.message.status === 'rejected' ? reply.message.sentAtUs : [],
     ),
   );
-  return sent.flatMap(({ message, reply }): Seat[] => {
-    const { from, to, role, sentAtUs, deadlineUs, link, number } = message;
-    const untilUs = Math.min(reply?.arrivedUs ?? Infinity, deadlineUs > 0 ? deadlineUs : Infinity);
-    if (from !== node.id || role !== 'request' || sentAtUs > thenUs || untilUs < thenUs) return [];
+  return sent.flatMap(({ message, endedUs = Infinity }): Seat[] => {
+    const { from, to, role, sentAtUs, link, number } = message;
+    if (from !== node.id || role !== 'request' || sentAtUs > thenUs || endedUs < thenUs) return [];
     const { name = '', who } = senderOf(clientFields(message), world.nodes) ?? {};
     return [
       {
@@ -172,12 +171,11 @@ export function health(seen: Service): Slots | null {
 }
 
 /** On the way back that requests are refused, and on the way on whose calls wait there. */
-export function loadWires({ node, world, named, recent, count, nowUs, secondUs }: Watched): Wire[] {
-  const sent = recent().flatMap(({ kind, subject, atUs }) =>
-    kind === 'send' && atUs > nowUs - secondUs && (subject as Message).from === node.id
-      ? (subject as Message)
-      : [],
-  );
+export function loadWires(seen: Watched): Wire[] {
+  const { node, world, named, count, nowUs, secondUs } = seen;
+  const sent = sentOf(seen)
+    .flatMap(({ message, reply }) => (reply ? [message, reply.message] : message))
+    .filter(({ from, sentAtUs }) => from === node.id && sentAtUs > nowUs - secondUs);
   const refused = new Set(
     sent.flatMap(({ role, status, to }) => (role === 'reply' && status === 'rejected' ? to : [])),
   );

@@ -1,12 +1,12 @@
 /** Cards for a group of services that load something before they serve, and for the part that they load from. */
-import { stateOf, US_PER_MS, US_PER_S, type Message, type SeenNode } from '../../../kernel/index';
+import { stateOf, US_PER_MS, type Message, type SeenNode } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { Arrow } from '../details/arrows';
 import type { Lent, Watched } from '../details/contract';
 import type { Item, Strip } from '../details/widgets';
 import { NO_NUMBER, remark } from '../details/notes';
 import { seatsOf, type Seats } from '../details/seats';
-import { answerOf, hasFailed, sentOf, type Sent } from '../details/sent';
+import { answerOf, hasFailed, sentInWindow, sentOf, type Sent } from '../details/sent';
 import type { Slot, Slots } from '../details/slots';
 import { SERVICE } from '../kinds';
 import { counted, lasting } from '../phrases';
@@ -183,26 +183,32 @@ function seatsOfAll({ members, nowUs }: Watched): Seats[] {
 
 function loadArrows(seen: Watched, isLate: boolean, isAnswering: boolean): Arrow[] {
   const { load, data } = wordsOf(seen);
-  const asked = askedOf(seen).filter(({ message }) =>
-    seen.named(message.from).some(({ params }) => params.reloadMs !== 0),
-  );
+  const isLoad = ({ role, from, to }: Message): boolean =>
+    role === 'request' &&
+    seen.members.some(({ id }) => id === to) &&
+    seen.named(from).some(({ params }) => params.reloadMs !== 0);
+  const asked = askedOf(seen).filter(({ message }) => isLoad(message));
   const last = asked.at(-1)?.message;
   if (!last) return [];
   const [on, back] = [
     { from: last.from, to: last.to },
     { from: last.to, to: last.from },
   ];
-  const perSec = (some: readonly Sent[]): number =>
-    Math.ceil((some.length * US_PER_S) / (ARROW_SEC * seen.secondUs));
+  const perSec = (isFirst: boolean): string => {
+    const some = sentInWindow(seen)?.filter(
+      ({ message, fate }) => isLoad(message) && fate !== 'lost' && (tryOf(message) === 1) === isFirst,
+    );
+    return some ? String(Math.ceil(some.length / seen.windowSec)) : '–';
+  };
   const isBad = seen.named(last.from).some((one) => paramsOf(one).crashesOnLoad);
   const lost = asked.filter(({ fate }) => fate === 'lost');
   const first = asked.filter(({ message, fate }) => fate !== 'lost' && tryOf(message) === 1);
   const again = asked.filter(({ message, fate }) => fate !== 'lost' && tryOf(message) > 1);
   const arrows: (Arrow | false)[] = [
-    first.length > 0 && { ...on, text: `${perSec(first)} ${load}s/s|${load}s`, look: 'asks' },
+    first.length > 0 && { ...on, text: `${perSec(true)} ${load}s/s|${load}s`, look: 'asks' },
     again.length > 0 && {
       ...on,
-      text: `${perSec(again)} retries/s|retries`,
+      text: `${perSec(false)} retries/s|retries`,
       look: 'repeat',
       isHeavy: isLate,
     },
@@ -232,14 +238,13 @@ function withGhosts(all: Seats): Seats {
 
 /** The part that is loaded from. A first try is blue and a retry amber, as on the arrows. */
 export function loads(seen: Watched): Lent {
-  const { count, secondUs, world } = seen;
+  const { rate, world } = seen;
   const { slowsDown, serviceTimeMs } = paramsOf(seen.node);
   const speed = slowsDown
     ? 'slower under load'
     : `${lasting(serviceTimeMs * US_PER_MS)} a ${wordsOf(seen).load}`;
-  const perSec = (metric: string): number => (count(metric, secondUs) * US_PER_S) / secondUs;
-  const late = Math.round(perSec('servedLate'));
-  const inTime = Math.round(perSec('requests.completed')) - late;
+  const late = Math.round(rate('servedLate'));
+  const inTime = Math.round(rate('requests.completed')) - late;
   return {
     noun: wordsOf(seen).source,
     setting: speed,

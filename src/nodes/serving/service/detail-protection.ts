@@ -14,12 +14,13 @@ import type { ServiceState } from './state';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
-/** The requests to which the service has responded in the last second. */
+/** The requests to which the service has responded in the charts' window. */
 function justEnded(seen: Service): Sent[] {
-  const { node, nowUs, secondUs } = seen;
-  return sentOf(seen).filter(
-    ({ message, reply }) => message.to === node.id && reply && reply.message.sentAtUs > nowUs - secondUs,
-  );
+  const { fromUs, toUs } = seen.window;
+  return sentOf(seen).filter(({ message, reply }) => {
+    const endedUs = reply?.message.sentAtUs ?? Infinity;
+    return message.to === seen.node.id && endedUs >= fromUs && endedUs < toUs;
+  });
 }
 
 function guardSlot({ node, params, nowUs }: Service): Slot {
@@ -43,7 +44,7 @@ function guardSlot({ node, params, nowUs }: Service): Slot {
 }
 
 /** The most common response to some requests. */
-function responseSlot(ended: readonly Sent[], optional: string): Slot {
+function responseSlot(ended: readonly Sent[], optional: string, windowSec: number): Slot {
   const [full, degraded] = ['completed', 'degraded'].map(
     (status) => ended.filter(({ reply }) => reply?.message.status === status).length,
   );
@@ -54,7 +55,7 @@ function responseSlot(ended: readonly Sent[], optional: string): Slot {
   ] as const;
   const [{ title, state, look, count }] = responses.toSorted((a, b) => b.count - a.count);
   if (count === 0) return { id: 'response', title: 'No response', state: 'absent' };
-  return { id: 'response', title, state, note: [`${count} in the last second`], dots: [{ look, count }] };
+  return { id: 'response', title, state, note: [`${count} in ${windowSec} s`], dots: [{ look, count }] };
 }
 
 /** The path of the requests that need the optional dependency. */
@@ -63,7 +64,7 @@ export function optionalCalls(seen: Service): Slots | null {
   const { optional } = seen.params;
   const ended = justEnded(seen).filter(({ message }) => clientFields(message).route === optional);
   const request: Slot = { id: 'request', title: `Request for ${optional}`, state: 'dim' };
-  const slots = [request, guardSlot(seen), responseSlot(ended, optional)];
+  const slots = [request, guardSlot(seen), responseSlot(ended, optional, seen.windowSec)];
   return { is: 'slots', slots, more: 0, isChain: true };
 }
 
@@ -100,6 +101,8 @@ export function priorities(seen: Service): Slots | null {
     is: 'slots',
     slots: slots.toReversed(),
     more: 0,
-    caption: { words: [`Last second (queue limit ${seen.params.queueCapacity})`, 'In the last second'] },
+    caption: {
+      words: [`In ${seen.windowSec} s (queue limit ${seen.params.queueCapacity})`, `In ${seen.windowSec} s`],
+    },
   };
 }

@@ -1,10 +1,11 @@
 /** The detail view of clients: their requests with all tries, the retry budget, and the backoff. */
-import { policyName, policyStateOf, US_PER_MS, US_PER_S, type Message } from '../../../kernel/index';
+import { policyName, policyStateOf, US_PER_MS } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { attemptsOf, type AttemptRow, type Attempts } from '../details/attempts';
 import { defineDetail, type Seen, type Watched } from '../details/contract';
 import type { CardDetail, Wire } from '../details/widgets';
 import { tryItem } from '../details/items';
+import { sentInWindow } from '../details/sent';
 import type { Waits } from '../details/tries';
 import type { Vessel } from '../details/vessel';
 import { TRAFFIC_SOURCE } from '../kinds';
@@ -19,19 +20,18 @@ const RETRY = policyName<RetryPolicyState>('retry');
 /** From so many tries a request on, the retries are a load of their own. */
 const MANY_TRIES = 1.5;
 
-/** The number of each attempt that was sent lately. The metric `retries` would count it only when its call ends. */
-function attemptsSent({ node, recent, nowUs, secondUs }: Clients): number[] {
-  return recent()
-    .flatMap(({ kind, subject, atUs }) =>
-      kind === 'send' && atUs > nowUs - RATE_SEC * secondUs ? [subject as Message] : [],
-    )
-    .filter(({ from, role }) => from === node.id && role === 'request')
-    .map(({ attempt }) => attempt);
+/** The number of each attempt in the window. The metric `retries` would count it only when its call ends. */
+function attemptsSent(seen: Watched, to?: string): number[] | undefined {
+  return sentInWindow(seen)?.flatMap(({ message }) =>
+    message.from === seen.node.id && message.role === 'request' && message.to === (to ?? message.to)
+      ? message.attempt
+      : [],
+  );
 }
 
 function head(seen: Clients): Pick<CardDetail, 'setting' | 'said'> {
   const { params, rate } = seen;
-  const sent = params.retry ? attemptsSent(seen) : [];
+  const sent = params.retry ? (attemptsSent(seen) ?? []) : [];
   const calls = sent.filter((attempt) => attempt === 1).length;
   const setting = params.timeoutMs > 0 ? `timeout: ${lasting(params.timeoutMs * US_PER_MS)}` : '';
   if (calls === 0)
@@ -83,26 +83,20 @@ function backoff(seen: Clients): Waits | null {
   return retry && waitsOf(seen, retry.settings);
 }
 
-/** Cards read their rates over so many real seconds too. */
-const RATE_SEC = 2.5;
-
 /** The rate of tries on their way out, and on the way back that nobody waits for the answers. */
-function labelledValueOf(
-  { from, to, items }: Wire,
-  { node, recent, nowUs, secondUs }: Watched,
-): Wire['said'] {
-  if (from !== node.id)
+function labelledValueOf({ from, to, items }: Wire, seen: Watched): Wire['said'] {
+  if (from !== seen.node.id)
     return items.every(({ look }) => look === 'gone')
       ? { value: '', says: 'too late', stress: 'hurts' }
       : undefined;
-  const fromUs = Math.max(nowUs - RATE_SEC * secondUs, recent()[0].atUs);
-  if (nowUs - fromUs < secondUs) return undefined;
-  const tries = recent()
-    .flatMap(({ kind, subject, atUs }) => (kind === 'send' && atUs > fromUs ? [subject as Message] : []))
-    .filter((sent) => sent.from === from && sent.to === to && sent.role === 'request');
-  const isMany = tries.length >= MANY_TRIES * tries.filter(({ attempt }) => attempt === 1).length;
-  const value = Math.round((tries.length * US_PER_S) / (nowUs - fromUs));
-  return { value, says: 'attempts/s', stress: isMany ? 'warns' : 'calm' };
+  const sent = attemptsSent(seen, to);
+  if (!sent) return undefined;
+  const isMany = sent.length >= MANY_TRIES * Math.max(1, sent.filter((attempt) => attempt === 1).length);
+  return {
+    value: Math.round(sent.length / seen.windowSec),
+    says: 'attempts/s',
+    stress: isMany ? 'warns' : 'calm',
+  };
 }
 
 export const detail = defineDetail<SourceState, SourceContext['params']>({

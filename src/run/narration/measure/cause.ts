@@ -41,6 +41,9 @@ const PLAIN: readonly FailureCause['reason'][] = [
   'noLeader',
 ];
 
+/** In wall-clock seconds: how long the example stays, so that it can be read on a card. */
+const EXAMPLE_SEC = 3;
+
 /** The requests that a fact is about; null if it tells of none that suffer. */
 function affectedBy({ action, startUs }: NarrationContext, fact: RequestFact): AffectedRequests | null {
   const { clients, baseline, now, expectedMs, fromUs, errors } = fact.requests;
@@ -77,7 +80,8 @@ export function measureCause(
     ...own,
     clients: [...own.clients, ...(others && isShared ? charted.requests.clients : [])],
   };
-  const found = affected && findCommonCause(context.session, context.nowUs, affected);
+  const holdUs = EXAMPLE_SEC * context.session.spec.scenario.pace * US_PER_S;
+  const found = affected && findCommonCause(context.session, context.nowUs, affected, holdUs);
   if (!found) return null;
   const isUnnamed = found.reason === 'unreachable' && !context.visibility.isDrawn(found.part);
   const cause: CommonCause = isUnnamed ? { ...found, reason: 'cutOff' } : found;
