@@ -56,13 +56,13 @@ function shown(
 }
 
 describe('a face', () => {
-  it('has readings filled in from the last two and a half seconds', () => {
+  it('has readings filled in from the window of the charts, which is five seconds without requests', () => {
     expect(shown('plain', 5_000).headline).toEqual({ value: 'plain', unit: 'u', help: 'h' });
     expect(shown(reading('rate', 'done'), 5_000).headline.value).toBeCloseTo(10, 9);
     expect(shown(reading('rate', 'done'), 1_000).headline.value).toBeCloseTo(10, 9);
     expect(shown(reading('last', 'level'), 5_000).headline.value).toBe(49);
-    expect(shown(reading('mean', 'level'), 5_000).headline.value).toBeCloseTo(36.99, 2);
-    expect(shown(reading('mean', 'tookMs'), 5_000).headline.value).toBe(34.5);
+    expect(shown(reading('mean', 'level'), 5_000).headline.value).toBeCloseTo(24.495, 2);
+    expect(shown(reading('mean', 'tookMs'), 5_000).headline.value).toBe(24.5);
     expect(shown(reading('p99', 'tookMs'), 5_000).headline.value).toBe(49);
     expect(shown(reading('ratio', 'done', { over: 'all', times: 100 }), 5_000).headline.value).toBe(50);
     expect(shown(0, 5_000).meters).toEqual([

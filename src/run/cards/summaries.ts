@@ -187,7 +187,7 @@ function statOf(run: Run, id: string, { metric, stat, over = '' }: Reading, { fr
       fromUs,
       what === 'last' ? run.playheadUs : Math.min(toUs, run.playheadUs),
     );
-  if (stat === 'rate') return (read('count', metric) * US_PER_S) / (toUs - fromUs);
+  if (stat === 'rate') return run.playheadUs > 0 ? (read('count', metric) * US_PER_S) / (toUs - fromUs) : NaN;
   if (stat !== 'ratio')
     return stat === 'mean' && isUnknownGauge(run.sim, qualified(metric)) ? NaN : read(stat, metric);
   const denominator = read('count', over);
