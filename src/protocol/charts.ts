@@ -8,6 +8,7 @@ import type { ChartContext, SignalScope } from '../scenario/lab/signals';
 export type { LessonStepRequest, StagedLessonStep, LessonRunSeries } from '../run/lesson/stage';
 export type { KeyEvent } from '../run/lesson/key-events';
 export type { ClientSignals } from '../run/cards/summaries';
+export type { Effect } from '../run/metrics/effect';
 export type { LessonChartData } from '../run/metrics/lesson';
 export type { ChartRowRequest, ChartRowData, SignalData } from '../run/metrics/row';
 export type { ErrorReason, Signals } from '../run/metrics/signals';

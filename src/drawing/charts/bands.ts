@@ -7,7 +7,7 @@ import { isMoment } from './slider-range';
 /** Each action in a paused run comes a microsecond after the one before. */
 const SAME_TIME_US = 1_000;
 
-/** The clips that get a shaded band. An input that only ends another is omitted, as that band's end shows it. */
+/** The clips that a lesson step marks. An input that only ends another is omitted, as that band's end shows it. */
 export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
   const earlyEndTimes = new Set(
     clips.filter(({ closedEarly }) => closedEarly).map(({ endsAtUs }) => endsAtUs),

@@ -1,5 +1,5 @@
 /** The chart of latency: p99 and p50, and the longest wait while requests are stuck. */
-import type { SignalData, Signals } from '../../protocol/messages';
+import type { Signals } from '../../protocol/messages';
 import type { LabSignals } from '../../scenario/lab/chart-spec';
 import { formatLatency, formatRate } from '../../scenario/text/signal-format';
 import { fitAxis } from './axes';
@@ -19,8 +19,6 @@ import {
 
 const MIN_TOP_MS = 10;
 const MAX_SERIES = 3;
-const MIN_STALL_MS = 500;
-const RECENT_WINDOWS = 3;
 
 /** The latency formatter of a lab. A lab with a compressed clock displays each simulated second as a minute. */
 export function latencyFormat({ waits }: LabSignals): (ms: number) => string {
@@ -43,17 +41,6 @@ function isStuck({ data, lab }: SignalInput, { waitingMs, p99Ms }: Signals): boo
 function isStuckNow(input: SignalInput): boolean {
   const { now, windows } = input.data;
   return isStuck(input, now) && isStuck(input, windows.findLast(({ toUs }) => toUs === now.toUs) ?? now);
-}
-
-/** Whether requests have lately waited far longer than any did before `sinceUs`, for two windows in a row. */
-export function hasStalled({ windows, baseline }: SignalData, sinceUs: number): boolean {
-  const isLate = windows.map(
-    ({ fromUs, waitingMs }) =>
-      fromUs >= sinceUs && waitingMs > Math.max(MIN_STALL_MS, 2 * (baseline.p99Ms || Infinity)),
-  );
-  // The last window may have only just begun.
-  const recent = isLate.slice(-1 - RECENT_WINDOWS, -1);
-  return recent.some((late, i) => late && recent[i - 1]);
 }
 
 function pendingSeries(input: SignalInput): Series[] {

@@ -1,22 +1,33 @@
 /**
- * Builds the lesson chart, the first of the row. It plots the lab's main metric (`figure`), and ends at the number that
- * the narration quotes.
+ * Builds the lesson chart, the first of the row. It plots the lab's main metric (`figure`) or the effect of a fault, and
+ * ends at the number that the narration quotes.
  */
 import type { LessonChartData, StagedLessonStep, LessonRunSeries } from '../../protocol/messages';
 import type { Counted } from '../../scenario/lab/lesson';
 import type { Ink } from '../pens/colours';
 import { afterNumber, formatNumber } from '../text/format';
 import { formatLessonNumber, numberAt } from '../text/lesson-narration';
-import { formatTime } from './time-axis';
+import { formatTime, type Range } from './time-axis';
 import { fitAxis } from './axes';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
 import { dots, highest, pointsFromPairs, valueAt, withoutLevelPoints } from './shapes';
 import { stepAt, type ChartedStep, type Subject } from './subject';
 
+/** What the chart calls its curve. With the `stat` `window`, the number covers the window of the standard charts. */
+export interface Plotted extends Pick<Counted, 'says' | 'title' | 'per' | 'isCost'> {
+  stat: Counted['stat'] | 'window';
+  /** The words after the number 1. */
+  one?: string;
+  format?: (value: number) => string;
+}
+
 export interface LessonInput {
   subject: Subject;
+  plotted: Plotted;
+  /** The period of the standard charts' large numbers. */
+  window: Range;
   data: LessonChartData;
-  /** For a count of requests, the clients that sent them; empty where that is obvious. */
+  /** The clients or the node that it is about; empty where that is obvious. */
   whose: string;
   frame: Frame;
   atUs: number;
@@ -31,8 +42,6 @@ interface Curve {
   words: string;
 }
 
-export const FAILED_REQUESTS: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
-export const IN_FLIGHT: Counted = { says: 'requests in flight', metric: 'inFlight', stat: 'last' };
 const MIN_TOP = 4;
 
 /** During a lesson step the chart plots the same samples from which the narration is written. */
@@ -55,7 +64,7 @@ function trackPoints(
     : points;
 }
 
-function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Counted): [Curve, Curve?] {
+function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Plotted): [Curve, Curve?] {
   const { staged, firstRun } = step;
   const recovery = atUs >= staged.toldUs ? step.recovery : undefined;
   const isCount = metric.stat === 'count';
@@ -75,7 +84,7 @@ function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Co
   return [curveOf(staged.now, unit + current, pointsBeforeStep), curveOf(staged.before, unit + before, [])];
 }
 
-function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, metric: Counted): [Curve, Curve?] {
+function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, metric: Plotted): [Curve, Curve?] {
   const says = data.member ? metric.says.replace(data.member, 'the busiest server') : metric.says;
   const words = frame.forecast === undefined ? says : `${says} at ${formatTime(atUs)}`;
   const current = { points: pointsFromPairs(data.points), value: data.value, words };
@@ -90,14 +99,15 @@ function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, metric: Cou
       ];
 }
 
-function subtitleOf({ stat, per }: Counted, { sinceUs }: LessonChartData, { forecast }: Frame): string {
-  const when = forecast === undefined ? 'now' : 'forecast';
+function subtitleOf({ plotted: { stat, per }, data: { sinceUs }, frame, window }: LessonInput): string {
+  const when = frame.forecast === undefined ? 'now' : 'forecast';
+  if (stat === 'window') return `${window.fromUs / 1e6}–${formatTime(window.toUs)}`;
   if (stat === 'last') return when;
   return `${stat === 'count' && !per ? 'total ' : ''}since ${formatTime(sinceUs)}`;
 }
 
 function inksOf(
-  { step, figure }: LessonInput['subject'],
+  { subject: { step }, plotted }: LessonInput,
   { value, points }: Curve,
   isAfterFault: boolean,
   atUs: number,
@@ -107,7 +117,7 @@ function inksOf(
   if (step?.tone === 'fixed')
     return { curve: highest(points) > 0 ? 'bad' : 'ok', number: value === 0 ? 'ok' : 'ink' };
   if (!isAfterFault) return { curve: 'acc', number: 'ink' };
-  const curve = (step ? step.tone === 'cost' : figure?.isCost) ? 'warn' : 'bad';
+  const curve = (step ? step.tone === 'cost' : plotted.isCost) ? 'warn' : 'bad';
   return { curve, number: value > 0 ? curve : 'ink' };
 }
 
@@ -118,19 +128,20 @@ function endsHigher({ now, before, toldUs, everyUs }: StagedLessonStep): boolean
   return atOutcome(now) > atOutcome(before);
 }
 
-function readingOf(id: string, { value, words }: Curve, ink: Ink): Reading {
-  const number = value < 1e6 || Number.isNaN(value) ? formatLessonNumber(value) : formatNumber(value);
+function readingOf(id: string, { value, words }: Curve, ink: Ink, { says, one, format }: Plotted): Reading {
+  const number = (format ?? (value < 1e6 || Number.isNaN(value) ? formatLessonNumber : formatNumber))(value);
+  if (one !== undefined)
+    return { id, number, words: value === 1 ? words.replace(says, one) : words, ink, value };
   // The name of a run, such as "without keys", is not what the number counts.
   return { id, number, words: /^with(out)? /.test(words) ? words : afterNumber(number, words), ink, value };
 }
 
 export function lessonChart(input: LessonInput): Chart {
-  const { subject, data, frame, atUs } = input;
-  const metric = subject.figure ?? FAILED_REQUESTS;
+  const { subject, plotted: metric, data, frame, atUs } = input;
   const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
   const [current, other] = step ? curvesInStep(input, step, metric) : curvesInFreePlay(input, metric);
   const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
-  const { curve, number } = inksOf(subject, current, data.sinceUs > 0 && data.sinceUs <= atUs + 1, atUs);
+  const { curve, number } = inksOf(input, current, data.sinceUs > 0 && data.sinceUs <= atUs + 1, atUs);
   const isOnTop = !step || endsHigher(step.staged);
   const endDot = (ofRun: Curve): Point[] => dots(ofRun.points.slice(-1));
   const series: Series[] = [
@@ -157,20 +168,23 @@ export function lessonChart(input: LessonInput): Chart {
     },
     { id: 'own end', ink: curve, points: endDot(current), stroke: 8 },
   ];
-  const readings = [readingOf('own', current, number), ...(other ? [readingOf('other', other, 'ink2')] : [])];
+  const readings = [
+    readingOf('own', current, number, metric),
+    ...(other ? [readingOf('other', other, 'ink2', metric)] : []),
+  ];
   const { peak, top } = fitAxis(series, frame.range, MIN_TOP);
   const title = recovery ?? metric.title ?? metric.says;
   return {
     id: 'lesson',
     title: title.charAt(0).toUpperCase() + title.slice(1),
-    subtitle: recovery ? 'now' : [input.whose, subtitleOf(metric, data, frame)].filter(Boolean).join(', '),
-    help: 'The key metric of this lab. A total counts from the first fault or change.',
+    subtitle: recovery ? 'now' : [input.whose, subtitleOf(input)].filter(Boolean).join(', '),
+    help: 'The key metric of this lab, or the main effect of your fault.',
     isLesson: true,
     readings: isOnTop ? readings : readings.reverse(),
     series,
     peak,
     top: metric.says === '%' && peak <= 100 ? Math.min(top, 100) : top,
-    formatTop: formatLessonNumber,
+    formatTop: metric.format ?? formatLessonNumber,
     table: {
       unit: '',
       columns: [current, ...(other ? [other] : [])].map(({ words, points }) => ({

@@ -1,5 +1,5 @@
 /** Builds the request that the row of charts sends to the worker for its data. */
-import type { RunDescription, ChartRowRequest } from '../../protocol/messages';
+import type { RunDescription, ChartRowRequest, Effect } from '../../protocol/messages';
 import {
   currentChartId,
   gridAt,
@@ -21,6 +21,8 @@ export interface RowConfig {
   opened: Pick<RunDescription, 'nodes' | 'metrics' | 'params'>;
   /** What the lesson chart plots. */
   subject: Subject;
+  /** What the first chart plots instead. */
+  effect?: Effect;
   /** The ids of the visible nodes and groups; null if all are visible. */
   shown: readonly string[] | null;
   /** See `hasOutage`. */
@@ -119,6 +121,7 @@ export function rowRequestOf(
       pressUs: step?.staged.now.atUs ?? subject.first?.sinceUs,
       acts: step ? figure?.acts?.metric : undefined,
     },
+    effect: config.effect,
     specs: [...labSpecs(config), ...nodeSpecs(config)],
     node: charts === 'all' ? config.node : undefined,
   };

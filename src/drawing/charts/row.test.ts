@@ -154,7 +154,7 @@ describe.each(labs)('the charts of $id', ({ lab, lesson: ownLesson }) => {
       knobs: ownLesson?.opening,
     });
     session.advance(9_000_000);
-    const { failed } = rowAt(session, lab, subjectOf(lab, ownLesson, null)).data;
+    const failed = rowAt(session, lab, subjectOf(lab, null, null)).data.lesson;
     const points = pointsFromPairs(failed?.points ?? expect.fail('no total'));
     expect(valueAt(points, 2_100_000)).toBe(failed?.value);
   });
@@ -246,8 +246,9 @@ describe('the narration and the lesson chart after a fault', () => {
     expect(row.signals.whose).toEqual(['clients']);
   });
 
-  it('say whose untraced errors they count', async () => {
-    expect((await after('observability', 'crash pay')).lesson.title).toContain('from front');
+  it('move the figure of the lab to the other charts, where it says whose errors it counts', async () => {
+    const { row } = await after('observability', 'crash pay');
+    expect(row.more.find(({ id }) => id === 'key-metric')?.title).toContain('from front');
   });
 
   it('show no maximum latency of successes beside a p99 with timeouts', async () => {
@@ -293,7 +294,7 @@ describe('the narration and the lesson chart after a fault', () => {
 
   it('count stale feeds only while feeds load', async () => {
     expect((await after('social-feed', 'crash posts')).lesson.title).toBe('Requests failed');
-    expect((await after('social-feed', 'crash w4')).lesson.title).toBe('Lookups of stale feeds');
+    expect((await after('social-feed', 'crash w4')).lesson.title).toMatch(/^Feeds .* out of date/);
   });
 
   it('put the label of p50 on no other line', async () => {

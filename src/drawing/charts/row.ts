@@ -1,16 +1,17 @@
 /** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
-import type { Clip, Mark, ChartRowData, LessonChartData, SignalData } from '../../protocol/messages';
-import { currentChartId, type SignalScope } from '../../scenario/lab/signals';
+import { isSentRequest } from '../../kernel/shared/sent-request';
+import type { Clip, Mark, ChartRowData, SignalData } from '../../protocol/messages';
+import { currentChartId, victimOf, type SignalScope } from '../../scenario/lab/signals';
 import { bandsFor, briefLabelOf } from './bands';
 import { isMoment } from './slider-range';
 import type { Range } from './time-axis';
-import { chartScope, hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
+import { addedClients, chartScope, hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
 import type { FixedAxes } from './axes';
 import type { Chart, EarlierChart, Fault, Frame } from './chart';
+import { FAILED_REQUESTS, plottedOf, standardChartOf } from './effect';
 import { labChart } from './lab-chart';
 import { latencyChart } from './latency-chart';
-import { FAILED_REQUESTS, IN_FLIGHT, lessonChart } from './lesson-chart';
-import { LESSON_PLOTS, lessonPlotOf } from './lesson-plot';
+import { lessonChart, type LessonInput } from './lesson-chart';
 import { rangeAt } from './ranges';
 import { rolesChart } from './roles-chart';
 import { hitRatioChart, inFlightChart, throughputChart, type SignalInput } from './signal-charts';
@@ -57,7 +58,8 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
       toUs: us,
       words: `${node} ${figure?.acts?.says ?? ''}`,
     }));
-  const startedClips = bandsFor(clips).filter(({ input }) => input.atUs <= data.atUs + 1);
+  const marked = step ? bandsFor(clips) : clips.filter(({ input }) => !isSentRequest(input));
+  const startedClips = marked.filter(({ input }) => input.atUs <= data.atUs + 1);
   return startedClips.map((clip, i) => {
     const { atUs, action, target } = clip.input;
     const isReplaced =
@@ -72,12 +74,15 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
   });
 }
 
+function clientNames(names: readonly string[]): string {
+  return names.length <= MAX_NAMED_CLIENTS ? names.join(' + ') : `${names.length} clients`;
+}
+
 /** The clients whose requests count, unless they are a single group and there are no others. */
 function whoseRequests({ data: { signals }, opened }: RowInput): string {
   const groups = new Set(opened.nodes.flatMap(({ isSource, group }) => (isSource ? group : [])));
-  const names = signals.whose.length > 0 ? signals.whose : groups.size > 1 ? [...groups] : [];
-  if (names.length <= MAX_NAMED_CLIENTS) return names.join(' + ');
-  return signals.whose.length > 0 ? `${names.length} clients` : 'all clients';
+  if (signals.whose.length > 0) return clientNames(signals.whose);
+  return groups.size > MAX_NAMED_CLIENTS ? 'all clients' : groups.size > 1 ? clientNames([...groups]) : '';
 }
 
 function signalInput(
@@ -106,40 +111,48 @@ function signalInput(
   );
 }
 
-function inFlightData({ signals, atUs }: ChartRowData, sinceUs: number): LessonChartData {
-  const points = signals.windows.flatMap(({ toUs, inFlight }) => [Math.min(toUs, atUs), inFlight]);
-  return { sinceUs, points, value: signals.now.inFlight };
+/** The chart of the lab's figure or of the effect; none if its data is missing. */
+function curveChart(
+  input: RowInput,
+  frame: Frame,
+  source: 'lesson' | 'effect',
+  words: Pick<LessonInput, 'plotted' | 'whose'>,
+): Chart[] {
+  const { subject, forecast, other } = input;
+  const { [source]: data, signals, atUs } = forecast?.data ?? input.data;
+  if (!data) return [];
+  const compared = other?.isFirstRun === false && !forecast ? other.data[source] : null;
+  return [
+    lessonChart({
+      ...{ ...words, subject, data, frame, atUs, window: signals.now },
+      other: other && compared ? { name: other.name, data: compared } : undefined,
+    }),
+  ];
 }
 
 function lessonOf(input: RowInput, frame: Frame): Chart[] {
-  const { subject, forecast, other, opened, marks } = input;
-  const data = forecast?.data ?? input.data;
-  const { lesson, atUs, quorums } = data;
-  if (!lesson) return [];
+  const { subject, forecast, opened, marks, clips } = input;
+  const { lesson, quorums } = input.data;
   // A forecast does not record role changes.
-  if (subject.showsRoles && !forecast)
-    return [
-      rolesChart({ nodes: opened.nodes, marks, clips: input.clips, quorums, frame, sinceUs: lesson.sinceUs }),
-    ];
-  const plots = lessonPlotOf(input, data, input.earlier?.('lesson'));
-  const plotted = LESSON_PLOTS[plots];
-  const read = (one: ChartRowData): LessonChartData | null =>
-    plotted === 'inFlight' ? inFlightData(one, lesson.sinceUs) : one[plotted];
-  const figure = { lesson: subject.figure, failed: FAILED_REQUESTS, inFlight: IN_FLIGHT }[plotted];
-  const compared = other?.isFirstRun === false && !forecast ? read(other.data) : null;
-  return [
-    {
-      plots,
-      ...lessonChart({
-        subject: { ...subject, figure },
-        data: read(data) ?? lesson,
-        whose: plotted === 'lesson' && figure ? '' : whoseRequests(input),
-        frame,
-        atUs,
-        other: other && compared ? { name: other.name, data: compared } : undefined,
-      }),
-    },
-  ];
+  if (lesson && subject.showsRoles && !forecast)
+    return [rolesChart({ nodes: opened.nodes, marks, clips, quorums, frame, sinceUs: lesson.sinceUs })];
+  // The figure's words name its victims, but after an outage it counts other clients too.
+  const isWider = victimOf(subject.figure?.metric) !== '' && addedClients(input).length > 0 && !subject.first;
+  const figure = isWider ? null : subject.figure;
+  return curveChart(input, frame, 'lesson', {
+    plotted: figure ?? FAILED_REQUESTS,
+    whose: figure ? '' : whoseRequests(input),
+  });
+}
+
+/** The chart of the effect, unless a standard chart shows it. */
+function effectOf(input: RowInput, frame: Frame): Chart[] {
+  const { effect, lab } = input;
+  if (!effect || standardChartOf(effect, lab)) return [];
+  const others =
+    effect.kind === 'requests' && effect.from && (clientNames(effect.from.names) || 'other clients');
+  const whose = effect.kind === 'harm' ? (effect.at ?? '') : others || whoseRequests(input);
+  return curveChart(input, frame, 'effect', { plotted: plottedOf(effect), whose });
 }
 
 function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: Chart[] } {
@@ -203,10 +216,14 @@ export function rowOf(input: RowInput): Row {
       more: [],
     };
   }
-  const isChosen = ({ id }: Chart): number => Number(id === input.subject.first?.id);
+  const firstId = input.subject.first?.id ?? standardChartOf(input.effect, lab);
+  const isChosen = ({ id }: Chart): number => Number(id === firstId);
+  const [effect, lesson] = [effectOf(input, frame), signalsInput ? lessonOf(input, frame) : []];
   const first = signalsInput
-    ? [...lessonOf(input, frame), ...standardCharts].sort((a, b) => isChosen(b) - isChosen(a))
-    : labCharts.splice(0, MAX_LINES.inRow);
+    ? [...(effect.length > 0 ? effect : lesson), ...standardCharts].sort((a, b) => isChosen(b) - isChosen(a))
+    : [...effect, ...labCharts.splice(0, MAX_LINES.inRow - effect.length)];
+  const displaced =
+    charts === 'all' ? lesson.filter(({ title }) => first.every((one) => one.title !== title)) : [];
   // The selected node's charts come before the lab's other charts, so that they are visible without scrolling.
   return {
     frame,
@@ -215,7 +232,13 @@ export function rowOf(input: RowInput): Row {
     other: signalsInput?.other,
     atUs,
     first,
-    more: [...inFlight, ...nodeSignals(input, frame), ...ofNode, ...labCharts],
+    more: [
+      ...inFlight,
+      ...nodeSignals(input, frame),
+      ...ofNode,
+      ...displaced.map((chart) => ({ ...chart, id: 'key-metric' })),
+      ...labCharts,
+    ],
   };
 }
 

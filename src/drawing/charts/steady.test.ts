@@ -63,6 +63,17 @@ function expectSameWhenPaused(rows: readonly ShownRow[]): void {
   }
 }
 
+/** Between two actions, the first chart does not change to a subject within ten seconds of showing it. */
+function expectNoQuickReturn(rows: readonly ShownRow[]): void {
+  const subjects = rows.map(({ input, ms, inputCount }) => ({
+    key: JSON.stringify({ ...input.effect, sinceUs: 0, inputCount }),
+    ms,
+  }));
+  for (const [i, { key, ms }] of subjects.entries())
+    if (key !== subjects[i - 1]?.key)
+      expect(subjects.slice(0, i).filter((one) => one.key === key && ms - one.ms < 10_000)).toEqual([]);
+}
+
 describe.each(everyNth(labs, 4, 1))('the headlines of $id', (one) => {
   const { lab, lesson } = one;
 
@@ -83,6 +94,7 @@ describe.each(everyNth(labs, 4, 1))('the headlines of $id', (one) => {
       expectSteadyHeadlines(rows);
       expectSameWhenPaused(rows);
       for (const row of rows) expectCurrentNumbers(row, latencyFormat(lab));
+      expectNoQuickReturn(rows);
       // Between two actions, no chart changes to the same plot twice.
       for (const changes of changesOf(rows, ({ plots }) => plots))
         for (const { id, to, inputCount } of changes)

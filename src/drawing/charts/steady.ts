@@ -1,10 +1,26 @@
 /** Keeps a row of charts calm while a run plays: its axes, the look of its headlines, and what each chart plots. */
+import type { Effect } from '../../protocol/messages';
 import { nextAxis, withFixedAxis, type FixedAxes, type ShownAxis } from './axes';
 import type { Chart, EarlierChart, Frame } from './chart';
 import { rowOf, type Row, type RowInput } from './row';
 
 /** After a change of its words or colours, or of what it plots, a chart stays as it is for this long in real time. */
 const HOLD_MS = 1_000;
+/** Until the user's next action, the first chart returns to an effect only once that has been told for this long. */
+const RETURN_MS = 10_000;
+
+/** What the first chart plots, and what the narration has told since when. */
+interface ShownEffect {
+  effect: Effect | undefined;
+  told: { key: string; sinceMs: number };
+  /** The keys of the effects that it has plotted since the user's last action. */
+  plotted: ReadonlySet<string>;
+  inputCount: number;
+  atUs: number;
+}
+
+/** An effect stays the same if only its period changes. */
+const keyOf = (effect?: Effect): string => JSON.stringify({ ...effect, sinceUs: 0 });
 
 interface ShownChart extends ShownAxis {
   /** The number of inputs, which tells whether the user has acted since. */
@@ -13,8 +29,8 @@ interface ShownChart extends ShownAxis {
 }
 
 /** The caption of the lesson's number agrees with it in number, so it is not held. */
-function lookOf({ plots, isLesson, readings }: Chart): string {
-  return [plots, ...readings.flatMap(({ id, ink, words }) => [id, ink, isLesson ? '' : words])].join();
+function lookOf({ title, plots, isLesson, readings }: Chart): string {
+  return [title, plots, ...readings.flatMap(({ id, ink, words }) => [id, ink, isLesson ? '' : words])].join();
 }
 
 /** The current numbers in the places, colours and words of an earlier chart. */
@@ -30,6 +46,33 @@ function withLookOf(earlier: Chart, chart: Chart): Chart {
 /** Remembers the charts of one run from row to row. */
 export class SteadyCharts {
   private readonly shown = new Map<string, ShownChart>();
+  private shownEffect: ShownEffect | null = null;
+
+  /** The effect to plot. While the run plays, it follows the narration only where that has told the same for a while. */
+  nextEffect(
+    told: Effect | undefined,
+    inputCount: number,
+    atUs: number,
+    playingMs: number | null,
+  ): Effect | undefined {
+    const [key, nowMs] = [keyOf(told), playingMs ?? Infinity];
+    const last =
+      playingMs !== null && this.shownEffect && this.shownEffect.atUs <= atUs ? this.shownEffect : null;
+    const sinceMs = Math.min(nowMs, last?.told.key === key ? last.told.sinceMs : Infinity);
+    const plotted = new Set(last?.inputCount === inputCount ? last.plotted : []);
+    const isDue =
+      nowMs - sinceMs >= (plotted.has(key) ? RETURN_MS : HOLD_MS) &&
+      nowMs - (this.shown.get('lesson')?.changedMs ?? -Infinity) >= HOLD_MS;
+    const effect = !last || isDue || keyOf(last.effect) === key ? told : last.effect;
+    this.shownEffect = {
+      effect,
+      told: { key, sinceMs },
+      plotted: plotted.add(keyOf(effect)),
+      inputCount,
+      atUs,
+    };
+    return effect;
+  }
 
   /** @param playingMs the real time while the run plays; null while it is paused */
   nextRow(input: RowInput, playingMs: number | null, fixed: FixedAxes): Row {

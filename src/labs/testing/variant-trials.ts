@@ -2,8 +2,15 @@
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { knobReaderOf } from '../../run/knob-reader';
 import { scopeOf, type SignalScope } from '../../scenario/lab/signals';
+import type { Lesson } from '../../scenario/lab/lesson';
 import type { Lab, OpenedCard } from '../../scenario/lab/types';
-import { diagramOf, knobsOfVariant, omissionsOf, variantFigure } from '../../scenario/lab/variants';
+import {
+  diagramOf,
+  knobsOfVariant,
+  omissionsOf,
+  variantFigure,
+  type Variant,
+} from '../../scenario/lab/variants';
 import { isLinkKnob, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import { extremesOf } from './knobs';
 import { sessionOf } from './runs';
@@ -16,6 +23,8 @@ export interface VariantRun {
   scope: SignalScope;
   /** The cards that the page opens. */
   opened: readonly OpenedCard[];
+  lesson: Lesson;
+  variant: Variant;
 }
 
 /** Each variant with the cards and charts that the page shows for it. */
@@ -27,7 +36,7 @@ export async function variantRuns(): Promise<VariantRun[]> {
       const { cards, opened = [] } = diagramOf(lab, lesson, valueOf, variant.id) ?? {};
       const unused = omissionsOf(lesson, valueOf, variant.id).unused?.nodes;
       const scope = { ...scopeOf(lab, cards, variantFigure(lesson, variant)?.metric), unused };
-      return { name: `${id}/${variant.id}`, lab, knobs, scope, opened };
+      return { name: `${id}/${variant.id}`, lab, knobs, scope, opened, lesson, variant };
     }),
   );
 }

@@ -94,14 +94,19 @@ export function lessonChartData(
  * Only an event closes a window, so in an idle system the last one reaches up to the playhead. Its change happened before
  * it was due to close, and the curve is flat from then on.
  */
-function flatWhileIdle<P extends { us: number }>({ sim }: ReplayableRun, points: P[]): P[] {
+export function flatWhileIdle<P extends { us: number }>({ sim }: ReplayableRun, points: P[]): P[] {
   const { closesAtUs } = sim.world.metrics;
   const last = points[points.length - 1];
   const isIdle = last.us > closesAtUs && (points.at(-2)?.us ?? 0) < closesAtUs;
   return isIdle ? points.toSpliced(-1, 0, { ...last, us: closesAtUs }) : points;
 }
 
-function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, range: Span): LessonChartData {
+export function runningTotal(
+  run: ReplayableRun,
+  counters: number[],
+  sinceUs: number,
+  range: Span,
+): LessonChartData {
   const totals = flatWhileIdle(run, [{ us: sinceUs, total: 0 }, ...totalsSince(run, counters, sinceUs)]);
   const inRange = totals.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
   return {

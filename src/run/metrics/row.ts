@@ -6,6 +6,7 @@ import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums'
 import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/lab/signals';
 import type { ChartSpec } from '../../scenario/lab/chart-spec';
 import { chartData, type ChartData } from './charts';
+import { effectData, type Effect } from './effect';
 import type { ReplayableRun } from './exact-count';
 import {
   firstCountTimes,
@@ -31,6 +32,8 @@ export interface ChartRowRequest {
   scope: SignalScope;
   /** Null where the lesson has no figure. */
   lesson: LessonChartRequest | null;
+  /** What the narration tells. */
+  effect?: Effect;
   /** Charts of the lab. */
   specs: readonly ChartSpec[];
   /** A node whose own signals are shown too. */
@@ -60,8 +63,7 @@ export interface ChartRowData {
   atUs: number;
   signals: SignalData;
   lesson: LessonChartData | null;
-  /** The running total of failed requests, from the same start as `lesson`. */
-  failed: LessonChartData | null;
+  effect?: LessonChartData;
   /** Where and when the lesson step's fault first took effect. */
   acts: { node: string; us: number }[];
   quorums: QuorumChange[];
@@ -80,7 +82,7 @@ const BASELINE_US = 10 * US_PER_S;
 
 export function chartRowData(
   run: ReplayableRun,
-  { range, grid, scope, lesson, specs, node }: ChartRowRequest,
+  { range, grid, scope, lesson, effect, specs, node }: ChartRowRequest,
 ): ChartRowData {
   const signals = signalData(run, scope, grid, range);
   const [{ fromUs, toUs } = signals.now] = signals.windows;
@@ -93,7 +95,7 @@ export function chartRowData(
     atUs: run.playheadUs,
     signals,
     lesson: lesson && lessonChartData(run, scope, lesson, range),
-    failed: lesson && lessonChartData(run, scope, { ...lesson, figure: null }, range),
+    effect: effect && effectData(run, scope, effect, range, signals),
     acts: lesson?.acts === undefined ? [] : firstCountTimes(run, lesson.acts, lesson.pressUs ?? 0),
     quorums: quorumChangesOf(run.sim.world),
     charts: specs.map((spec) =>

@@ -151,17 +151,17 @@ export class NarrationContext {
     return toUs > fromUs ? (this.count(metric, fromUs, toUs) * US_PER_S) / (toUs - fromUs) : 0;
   }
 
-  /** The exact growth of some counters, as the lesson's chart counts it. */
+  /** The exact growth of some counters, as the first chart counts it. */
   total(counters: readonly number[], sinceUs = this.startUs): number {
     return Math.round(totalsSince(this.session, counters, sinceUs).at(-1)?.total ?? 0);
   }
 
   totalOf(counters: readonly number[]): Total {
-    const [count, sinceAction, onChart] = [this.startUs, this.actionUs, firstInputUs(this.session)].map(
-      (us) => (counters.length > 0 ? this.total(counters, us) : 0),
+    const [count, sinceAction, inAll] = [this.startUs, this.actionUs, firstInputUs(this.session)].map((us) =>
+      counters.length > 0 ? this.total(counters, us) : 0,
     );
-    // A sent request is not where the charts begin to count.
-    return { count, sinceAction, onChart: Math.max(count, onChart) };
+    // A sent request does not count as the first input.
+    return { count, sinceAction, inAll: Math.max(count, inAll) };
   }
 
   /** The growth of a counter, given by its full name, since the action began. */

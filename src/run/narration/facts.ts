@@ -4,11 +4,11 @@ import type { ErrorReason, Signals } from '../metrics/signals';
 import type { CommonCause } from '../why/common-cause';
 import type { NarrationPart, NarrationTone } from './narration';
 
-/** The growth of counters since the first fault, since the action, and since the run's first input, as charts count. */
+/** The growth of counters since the first fault, since the action, and since the run's first input. */
 export interface Total {
   count: number;
   sinceAction: number;
-  onChart: number;
+  inAll: number;
 }
 
 /** The requests of some clients, in the windows of the charts. */
@@ -17,6 +17,8 @@ export interface Requests {
   /** The clients or their groups; empty when they are all the clients, or some are not on screen. */
   names: readonly string[];
   isAll: boolean;
+  /** They are the clients that the standard charts count. */
+  isCharted: boolean;
   /** When the oldest request was sent that may have been in flight at the first fault. */
   fromUs: number;
   now: Signals;
@@ -51,6 +53,8 @@ export type RequestFact = { requests: Requests } & (
 /** The value of a gauge, or the growth of counters. Its `shares` say where it is, if cards show that. */
 export interface Amount extends Total {
   harm: Impact;
+  /** The full names of the metrics that are added up. */
+  sources: readonly string[];
   isGauge: boolean;
   /** What the baseline predicts. */
   usual: number;
@@ -111,7 +115,7 @@ type FactData =
       elected: { id: string; isAgain: boolean; afterUs: number | null } | null;
       stale: readonly string[];
     } & Leadership)
-  | { kind: 'protocolEvent'; harm: Pick<Impact, 'one' | 'many'>; count: number }
+  | { kind: 'protocolEvent'; harm: Pick<Impact, 'one' | 'many'>; count: number; sources: readonly string[] }
   | {
       kind: 'retryStorm';
       receiver: string;

@@ -12,12 +12,13 @@ import { claim, event, node, say, withLinks } from '../shared/narration-parts';
 import { describeOutcome, findOutcome, type Outcome } from './action-outcome';
 import { describeInput, describeLatestAction, describeRejection } from './action-words';
 import { NarrationContext } from './context';
+import { firstEffect } from './effect';
 import type { Fact } from './facts';
-import { isOver, measureAftermath, measureFacts } from './measure/index';
+import { isOver, measureAftermath, measureFacts, measureLingering } from './measure/index';
 import { findSelfHealing } from './measure/reactions';
 import type { Narration, NarrationPart, Opening } from './narration';
 import { formatSeconds } from './quantities';
-import { chooseFacts, inReadingOrder, ruleOf, toneOf, TROUBLE } from './ranking';
+import { chooseFacts, inReadingOrder, LEADERSHIP, ruleOf, toneOf, TROUBLE } from './ranking';
 import { describeSpike } from './spike';
 import { newestActions, type RejectedAction, type UserAction } from './user-action';
 import { Visibility } from './visibility';
@@ -81,6 +82,10 @@ export function narrateWithFacts(
     brief: briefText(context, frame, chosen, measured),
     ...judge(context, chosen, outcome, action ? 'healing' : 'reaction', rejection !== null),
     example: measured.flatMap((fact) => ('cause' in fact ? (fact.cause?.example ?? []) : [])).at(0),
+    effect:
+      firstEffect(chosen, measured, context.startUs) ??
+      firstEffect(chooseFacts(measureLingering(context)), [], context.startUs),
+    tellsLeader: measured.some(({ kind }) => LEADERSHIP.includes(kind)),
     aboutInput: subject.id,
   };
   return { narration, facts: inReadingOrder(facts) };

@@ -81,7 +81,7 @@ describe('the line', () => {
     expect(lineOf(balancing, 8, '2s loss clients->lb 30%')).toMatch(/error rate was [\d.]+ % at 7–8 s/);
   });
 
-  it('also gives the count of the chart, which includes an earlier incident', () => {
+  it('also gives the count of the whole run, which includes an earlier incident', () => {
     const line = lineOf(balancing, 24, '5s..10s crash s2', '20s crash s3') ?? '';
     const [since, inAll] =
       /(\d+) requests timed out since this fault \((\d+) in all\)/.exec(line)?.slice(1) ?? [];

@@ -1,4 +1,5 @@
 /** The narration as data: what followed from the user's latest action. Types only. */
+import type { Effect } from '../metrics/effect';
 
 /** What a part of the narration refers to. The page highlights it when the pointer is over the part. */
 export type NarrationLink =
@@ -95,6 +96,10 @@ export interface Narration {
   tone: NarrationTone;
   /** The number of a request that shows the cause which it names. *Why?* explains that one. */
   example?: number;
+  /** The most important effect that has a figure. The first chart plots it. */
+  effect?: Effect;
+  /** It tells who leads a cluster, or that nobody does. */
+  tellsLeader?: boolean;
   /** The id of the input that it is about: for *Undo*, and for the band in the chart. */
   aboutInput: string;
 }

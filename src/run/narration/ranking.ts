@@ -43,7 +43,7 @@ export const TROUBLE: readonly FactKind[] = [
 const DAMAGE: readonly FactKind[] = ['violation', 'loss'];
 const SUFFERING: readonly FactKind[] = [...DAMAGE, ...TROUBLE, 'othersFail', 'harm', 'pastHarm'];
 const OWN_WORDS: readonly FactKind[] = ['actionEffect', 'actionSuccess', 'downtime'];
-const LEADERSHIP: readonly FactKind[] = ['leaderless', 'staleLeader', 'newLeader'];
+export const LEADERSHIP: readonly FactKind[] = ['leaderless', 'staleLeader', 'newLeader'];
 const REACTIONS: readonly FactKind[] = [...OWN_WORDS, ...LEADERSHIP, 'protocolEvent', 'missedWork', 'risk'];
 
 const row = (slot: Row['slot'], rule: Row['rule'], tone: Row['tone'], rest?: Partial<Row>): Row => ({

@@ -23,6 +23,7 @@ function dependencies(): readonly unknown[] {
     life === 'running',
     clips,
     marks,
+    state.narration,
     step === null,
     state.life === 'running',
     comparisonRunOf(state)?.run,

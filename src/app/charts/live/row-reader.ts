@@ -1,5 +1,5 @@
 /** Requests the data of a row of charts from the worker, and builds the row. */
-import type { ChartRowRequest, ChartRowData } from '../../../protocol/messages';
+import type { ChartRowRequest, ChartRowData, Effect, Narration } from '../../../protocol/messages';
 import { fixOnScreen } from '../../state/resilience/on-screen';
 import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
@@ -15,6 +15,7 @@ import {
   type RowConfig,
 } from '../../../drawing/charts/request';
 import type { Chart } from '../../../drawing/charts/chart';
+import { effectFor } from '../../../drawing/charts/effect';
 import { withSpreads } from '../../../drawing/charts/lab-chart';
 import { forecastRange, rangeAt, rangeContaining } from '../../../drawing/charts/ranges';
 import { rowOf, stepAxesOf, type Row, type RowInput } from '../../../drawing/charts/row';
@@ -69,11 +70,15 @@ export class RowReader {
     chartsByRun.set(script ?? config.opened, this.charts);
   }
 
-  /** @param nowMs the time in a video, whose run is paused at each frame */
-  async read(nowMs = playingMs()): Promise<Row | null> {
-    const { config, script } = this;
+  /** A video, whose run is paused at each frame, passes its own time and narration. */
+  async read(
+    nowMs = playingMs(),
+    narration: Narration | null = useLab.getState().narration,
+  ): Promise<Row | null> {
+    const { script } = this;
     const { held: previewed } = useForecast.getState();
     const [{ us }, { spec }] = [playheadNow(), useLab.getState()];
+    const config = { ...this.config, effect: this.effectAt(us, nowMs, narration) };
     const range = previewed ? forecastRange(us) : this.rangeAt(us);
     const rowRequest = rowRequestOf(config, range, us, previewed !== null);
     this.isUnfinished = false;
@@ -99,6 +104,12 @@ export class RowReader {
     const row = this.charts.nextRow(input, nowMs, await this.fixedAxes(input));
     const addSpreads = (chart: Chart): Chart => withSpreads(chart, spreadsOf(chart.id, data.stepUs));
     return { ...row, first: row.first.map(addSpreads), more: row.more.map(addSpreads) };
+  }
+
+  private effectAt(us: number, nowMs: number | null, narration: Narration | null): Effect | undefined {
+    const { subject, charts } = this.config;
+    if (typeof charts === 'object' || subject.step || subject.first) return undefined;
+    return this.charts.nextEffect(effectFor(subject, narration), useLab.getState().clips.length, us, nowMs);
   }
 
   /** The held axes, or those of the lesson step on screen, unless the user has zoomed. */

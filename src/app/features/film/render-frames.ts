@@ -96,7 +96,7 @@ export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promis
     });
     if (!snapshot) throw new Error('The run has ended.');
     await loadRenderers(snapshot.details);
-    const row = (await charts?.read(filmMs)) ?? null;
+    const row = (await charts?.read(filmMs, snapshot.narration)) ?? null;
     const failure = codeFailure(useLab.getState());
     useFilmFrame.setState({
       shot: filmSpec,

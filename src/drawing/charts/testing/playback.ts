@@ -6,6 +6,7 @@ import { sessionOf } from '../../../labs/testing/runs';
 import { clipsOf, createLog } from '../../../run/shared/log';
 import { createStepRunner, stageLessonStep } from '../../../run/lesson/stage';
 import { chartRowData } from '../../../run/metrics/row';
+import { narrate } from '../../../run/narration/index';
 import { Session } from '../../../run/session';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
@@ -13,8 +14,9 @@ import { describeRun } from '../../../frames/opened';
 import { titledClips } from '../bands';
 import type { FixedAxes } from '../axes';
 import type { Chart } from '../chart';
+import { effectFor } from '../effect';
 import { rangeAt } from '../ranges';
-import { comparisonRequestOf, outcomeRequestOf, rowRequestOf, type RowConfig } from '../request';
+import { chartScope, comparisonRequestOf, outcomeRequestOf, rowRequestOf, type RowConfig } from '../request';
 import { hasOutage } from '../../../scenario/lab/signals';
 import { stepAxesOf, type Row, type RowInput } from '../row';
 import { SteadyCharts } from '../steady';
@@ -27,7 +29,13 @@ export const labs = await Promise.all(
 );
 
 /** The input for all charts of a run at its playhead, with the first server selected. */
-export function rowInputAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session): RowInput {
+export function rowInputAt(
+  session: Session,
+  lab: Lab,
+  subject: Subject,
+  firstRun?: Session,
+  steady = (told: RowConfig['effect'], _inputCount: number): RowConfig['effect'] => told,
+): RowInput {
   const { model, playheadUs, branch, marks, sim } = session;
   // In free play the user adds each input at its time.
   const inputs = branch.inputs.filter(({ atUs }) => subject.step !== null || atUs <= playheadUs + 1);
@@ -40,6 +48,8 @@ export function rowInputAt(session: Session, lab: Lab, subject: Subject, firstRu
     charts: 'all',
     node: model.nodes.find(({ kind }) => !kind.isSource)?.id,
   };
+  const narration = subject.step ? null : narrate(session, { scope: chartScope(config), step: null });
+  config.effect = steady(effectFor(subject, narration), inputs.length);
   const range = rangeAt(subject, playheadUs);
   const request = rowRequestOf(config, range, playheadUs);
   const naming = { ...describeRun(model, []), knobs: lab.knobs, shown: config.shown };
@@ -62,7 +72,7 @@ export interface ShownRow extends Row {
 
 interface Playback {
   session: Session;
-  inputAt: () => RowInput;
+  inputAt: (steady?: Parameters<typeof rowInputAt>[4]) => RowInput;
   untilUs: number;
   /** Simulated seconds per real second. */
   speed: number;
@@ -74,7 +84,7 @@ function play({ session, inputAt, untilUs, speed, fixed = [] }: Playback): Shown
   const rows: ShownRow[] = [];
   for (let ms = 0; rows.at(-1)?.atUs !== untilUs; ms += ROW_INTERVAL_MS) {
     session.advance(Math.min(untilUs, fromUs + Math.round(ms * speed * US_PER_MS)));
-    const input = inputAt();
+    const input = inputAt((told, inputCount) => charts.nextEffect(told, inputCount, session.playheadUs, ms));
     rows.push({ ...charts.nextRow(input, ms, fixed), ms, inputCount: input.clips.length, input });
   }
   return rows;
@@ -90,7 +100,12 @@ export function playFreely(
   const session = sessionOf(lab, { inputs, knobs: lesson?.opening });
   const subject = subjectOf(lab, lesson, null);
   session.advance(37_000);
-  return play({ session, inputAt: () => rowInputAt(session, lab, subject), untilUs, speed });
+  return play({
+    session,
+    inputAt: (steady) => rowInputAt(session, lab, subject, undefined, steady),
+    untilUs,
+    speed,
+  });
 }
 
 /** The rows of a lesson step, from the press to the outcome. */

@@ -19,6 +19,7 @@ const MAX_SHARES = 3;
 interface Source {
   harm: Impact;
   owner: SimNode | null;
+  name: string;
   index: number;
   isGauge: boolean;
 }
@@ -40,6 +41,7 @@ function groupSources(
           byMetric.set(place.name, {
             harm,
             owner: own ? one : null,
+            name: place.name,
             index: place.index,
             isGauge: place.type === 'gauge',
           });
@@ -63,9 +65,10 @@ function amountOf(context: NarrationContext, sources: readonly Source[], usual: 
   const sinceAction = total.sinceAction + level - Math.round(context.gaugesBeforeAction(gauges));
   return {
     harm: sources[0].harm,
+    sources: sources.map(({ name }) => name),
     isGauge: gauges.length > 0,
     count: total.count + level,
-    onChart: total.onChart + level,
+    inAll: total.inAll + level,
     sinceAction,
     usual,
     isNew: sinceAction > 0,
@@ -175,7 +178,7 @@ export function measureLosses(context: NarrationContext): Amount[] {
   const { toUs } = context.baseline;
   const grown = lossSources(context)
     .map((sources) => ({
-      sources,
+      parts: sources,
       ...amountOf(context, sources, meanLevel(context, sources, toUs - US_PER_S, toUs)),
     }))
     .filter(({ count, usual }) => count - usual >= 1)
@@ -183,7 +186,7 @@ export function measureLosses(context: NarrationContext): Amount[] {
   const keyOf = ({ harm }: Amount): string => harm.sameLoss ?? harm.many;
   return grown
     .filter((loss) => loss === grown.find((other) => keyOf(other) === keyOf(loss)))
-    .map(({ sources, ...loss }) => ({ ...loss, shares: sharesOf(context, sources) }));
+    .map(({ parts, ...loss }) => ({ ...loss, shares: sharesOf(context, parts) }));
 }
 
 /** Where a loss happened, if a card shows it, or if several cards could: a chart or a card may count only one. */

@@ -72,6 +72,11 @@ export function measureFacts(context: NarrationContext): Fact[] {
   return found([...always, measureSpikeLoad(context, requests), ...afterwards]);
 }
 
+/** What the faults have done, once they are over. A text that tells only how the recovery goes leaves that out. */
+export function measureLingering(context: NarrationContext): Fact[] {
+  return isOver(context) ? found([...measureRequests(context), measureHarm(context)]) : [];
+}
+
 /** A sent request is no fault, but it can leave damage. */
 export function measureAftermath(context: NarrationContext): Fact[] {
   const harm = measureHarm(context);

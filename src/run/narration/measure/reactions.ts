@@ -12,10 +12,11 @@ import type { NarrationPart } from '../narration';
 export function measureProtocolEvent(context: NarrationContext): Fact | null {
   const { places } = context.session.model.catalog;
   for (const harm of new Set(context.nodes.flatMap((one) => context.kindOf(one).narration?.events ?? []))) {
-    const counters = context.nodes.flatMap(({ id }) => places.get(`${id}.${harm.metric}`)?.index ?? []);
+    const found = context.nodes.flatMap(({ id }) => places.get(`${id}.${harm.metric}`) ?? []);
+    const [counters, sources] = [found.map(({ index }) => index), found.map(({ name }) => name)];
     if (context.total(counters, context.actionUs) === 0) continue;
     // Counted since the first fault, so that a later action does not make the number fall.
-    return { kind: 'protocolEvent', harm, count: context.total(counters), metrics: [harm.metric] };
+    return { kind: 'protocolEvent', harm, count: context.total(counters), sources, metrics: [harm.metric] };
   }
   return null;
 }

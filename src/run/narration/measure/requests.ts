@@ -41,7 +41,7 @@ const requestScope = ({ charts }: NarrationContext): SignalScope => ({ ...charts
 
 /** The state of the requests that the charts count, and the failures of other clients on screen. */
 export function measureRequests(context: NarrationContext): [charted: RequestFact, others?: RequestFact] {
-  const onChart = clientsOf(context, requestScope(context));
+  const onChart = clientsOf(context);
   const charted = classify(onChart);
   const victims = context.sources
     .filter(({ id, index }) => !onChart.sources.nodes.includes(index) && context.visibility.isDrawn(id))
@@ -52,7 +52,7 @@ export function measureRequests(context: NarrationContext): [charted: RequestFac
         0,
     );
   if (victims.length === 0) return [charted];
-  const theirs = classify(clientsOf(context, { victims }));
+  const theirs = classify(clientsOf(context, victims));
   const isFailing = theirs.kind === 'outage' || theirs.kind === 'errors';
   if (charted.kind === 'noErrors' || charted.kind === 'tooEarly')
     return [isFailing || ['unproven', 'errorsStopped'].includes(theirs.kind) ? theirs : charted];
@@ -64,7 +64,9 @@ export function measureRequests(context: NarrationContext): [charted: RequestFac
     : [charted];
 }
 
-function clientsOf(context: NarrationContext, scope: SignalScope): Clients {
+/** @param victims default: the clients that the charts count */
+function clientsOf(context: NarrationContext, victims?: readonly string[]): Clients {
+  const scope: SignalScope = victims ? { victims } : requestScope(context);
   const { session, charts, nowUs, startUs, actionUs, visibility } = context;
   const sources = signalSourcesOf(session.model, scope);
   const grid = gridAt(charts.step, nowUs);
@@ -78,6 +80,7 @@ function clientsOf(context: NarrationContext, scope: SignalScope): Clients {
     clients,
     names: scope.victims && clients.every((id) => visibility.isDrawn(id)) ? sources.names : [],
     isAll: sources.names.length === 0,
+    isCharted: !victims,
     fromUs: Math.max(0, Math.round(startUs - expectedMs * US_PER_MS)),
     now,
     baseline,

@@ -18,13 +18,13 @@ export type Scene = Pick<NarrationContext, 'action' | 'actionUs' | 'session' | '
 };
 
 /**
- * The words after a total, with their leading space. They say since when it counts, unless that is the action. The
- * chart counts from the first input of the run, so they also give its number where that is higher.
+ * The words after a total, with their leading space. They say since when it counts, unless that is the action, and give
+ * the total of the whole run where that is higher.
  */
-export function periodWords({ action }: Scene, { count, sinceAction, onChart }: Total): string {
+export function periodWords({ action }: Scene, { count, sinceAction, inAll }: Total): string {
   const isFirst = action.firstFaultUs === action.input.atUs;
-  if (onChart !== count)
-    return ` since ${isFirst ? `this ${actionNoun(action)}` : 'the first of these faults'} (${grouped(onChart)} in all)`;
+  if (inAll !== count)
+    return ` since ${isFirst ? `this ${actionNoun(action)}` : 'the first of these faults'} (${grouped(inAll)} in all)`;
   if (!isFirst) return ' since the first fault';
   return count > sinceAction ? ` since the ${actionNoun(action)} began` : '';
 }

@@ -157,7 +157,7 @@ function failureWords(scene: Scene, fact: RequestFact): Statement | null {
       return { parts: say`${errors}${fallbacks || detail}`, brief: news };
     }
     case 'othersFail':
-      // No chart has their count, so a second one would only confuse.
+      // A second count would only confuse.
       return fact.isOutage
         ? { parts: silence, brief: [...news, claim(silence)] }
         : { parts: say`${formatRatio(requests.now.errorRate)} of the requests${from} fail`, brief: news };

@@ -1,0 +1,49 @@
+/** How the first chart shows the effect that the narration tells. */
+import type { Effect, Narration } from '../../protocol/messages';
+import type { LabSignals } from '../../scenario/lab/chart-spec';
+import type { SignalChartId } from '../../scenario/lab/signals';
+import { formatLatency, formatRate } from '../../scenario/text/signal-format';
+import type { Plotted } from './lesson-chart';
+import type { Subject } from './subject';
+
+const OUTCOMES = {
+  failed: { says: 'requests failed', one: 'request failed' },
+  degraded: { says: 'requests got a fallback', one: 'request got a fallback' },
+  cancelled: { says: 'requests were cancelled', one: 'request was cancelled' },
+};
+
+export const FAILED_REQUESTS: Plotted = { ...OUTCOMES.failed, stat: 'count' };
+
+const SIGNALS: Readonly<Record<Extract<Effect, { kind: 'signal' }>['signal'], Plotted>> = {
+  inFlight: { says: 'requests in flight', stat: 'last' },
+  fallback: { title: 'Fallbacks', says: 'req/s', stat: 'window', format: formatRate },
+  throughput: { title: 'Throughput', says: 'req/s', stat: 'window', format: formatRate },
+  p50Ms: { title: 'Median request latency', says: 'p50', stat: 'window', format: formatLatency },
+  p99Ms: { title: 'Request latency', says: 'p99', stat: 'window', format: formatLatency },
+};
+
+/** The effect to plot. A lesson step and a cell of *Compare* keep their chart, and so do roles while they are told. */
+export function effectFor(
+  { step, first, showsRoles }: Subject,
+  narration: Pick<Narration, 'effect' | 'tellsLeader'> | null | undefined,
+): Effect | undefined {
+  return step || first || (showsRoles && narration?.tellsLeader) ? undefined : narration?.effect;
+}
+
+/** The standard chart that shows an effect already. It comes first, and is not drawn twice. */
+export function standardChartOf(
+  effect: Effect | undefined,
+  { waits }: LabSignals,
+): SignalChartId | undefined {
+  if (effect?.kind !== 'signal') return undefined;
+  if (effect.signal === 'throughput') return 'throughput';
+  return effect.signal === 'p99Ms' && !waits ? 'latency' : undefined;
+}
+
+export function plottedOf(effect: Effect): Plotted {
+  if (effect.kind === 'signal') return SIGNALS[effect.signal];
+  if (effect.kind === 'requests') return { ...OUTCOMES[effect.outcome], stat: 'count' };
+  // A remark after the words is too long for a chart.
+  const [one = '', says = ''] = [effect.one, effect.many].map((words) => words.replace(/(,| \().*/, ''));
+  return { says, one, stat: effect.isGauge ? 'last' : 'count' };
+}
