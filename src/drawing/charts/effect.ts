@@ -9,7 +9,7 @@ import type { Subject } from './subject';
 const OUTCOMES = {
   failed: { says: 'requests failed', one: 'request failed' },
   degraded: { says: 'requests got a fallback', one: 'request got a fallback' },
-  cancelled: { says: 'requests were cancelled', one: 'request was cancelled' },
+  cancelled: { says: 'requests cancelled', one: 'request cancelled' },
 };
 
 export const FAILED_REQUESTS: Plotted = { ...OUTCOMES.failed, stat: 'count' };
@@ -40,10 +40,16 @@ export function standardChartOf(
   return effect.signal === 'p99Ms' && !waits ? 'latency' : undefined;
 }
 
+/** Shortens a clause to a caption: `jobs were lost` to `jobs lost`, and without a remark at its end. */
+function captionOf(clause: string): string {
+  return clause
+    .replace(/(,| \().*/, '')
+    .replace(/^((?:\S+ ){1,2})(?:is|are|was|were|ha(?:s|ve) been) /, '$1');
+}
+
 export function plottedOf(effect: Effect): Plotted {
   if (effect.kind === 'signal') return SIGNALS[effect.signal];
   if (effect.kind === 'requests') return { ...OUTCOMES[effect.outcome], stat: 'count' };
-  // A remark after the words is too long for a chart.
-  const [one = '', says = ''] = [effect.one, effect.many].map((words) => words.replace(/(,| \().*/, ''));
+  const [one, says] = [captionOf(effect.one), captionOf(effect.many)];
   return { says, one, stat: effect.isGauge ? 'last' : 'count' };
 }
