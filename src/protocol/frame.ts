@@ -67,6 +67,8 @@ export interface Frame {
    * marks, log, refusals or narration.
    */
   isSnapshot: boolean;
+  /** A state, term or lifecycle has changed since the previous snapshot. The frame is not drawn before that change. */
+  hasStateChange: boolean;
   /** The node summaries that have changed. */
   summaries: SummaryView[];
   /** The time of the next event; Infinity when there is none. */

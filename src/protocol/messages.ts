@@ -246,7 +246,7 @@ export interface TickMessage {
   factor?: number;
   /** The tick does not take the run beyond this time. A frame that reaches it is a snapshot. */
   untilUs?: number;
-  /** The frame is a snapshot if the last one is this old. Default: `SNAPSHOT_EVERY_MS`. */
+  /** The frame is a snapshot if the last one is this old, or sooner after a change of state. Default: `SNAPSHOT_EVERY_MS`. */
   snapshotEveryMs?: number;
 }
 

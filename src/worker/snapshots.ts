@@ -5,31 +5,37 @@
 import type { Frame } from '../protocol/messages';
 import { viewOfSummary, type SummaryView } from '../run/cards/summaries';
 import { clipsOf, type Branch } from '../run/shared/log';
-import type { Mark } from '../run/history/marks';
 import type { Session } from '../run/session';
 import type { ChartContext } from '../scenario/lab/signals';
 import type { Narrator } from './narrator';
 import { MODULES } from './parts';
 
-/** A change of role shortens the wait for the next snapshot to this share, unless the last one came early too. */
-const EARLY_SHARE = 0.25;
+/**
+ * A change of state gets a snapshot at once, within the limit of a token bucket. The bucket holds enough for an
+ * election, and keeps constant changes to this many snapshots per usual interval.
+ */
+const MAX_TOKENS = 8;
+const TOKENS_PER_INTERVAL = 2;
 /** If the narration code has not loaded, it is requested again after this many real milliseconds. */
 const NARRATION_RETRY_MS = 5_000;
 
 type SnapshotFields = Pick<
   Frame,
-  'isSnapshot' | 'summaries' | 'marks' | 'marksFrom' | 'clips' | 'log' | 'refusals' | 'narration'
+  | 'isSnapshot'
+  | 'hasStateChange'
+  | 'summaries'
+  | 'marks'
+  | 'marksFrom'
+  | 'clips'
+  | 'log'
+  | 'refusals'
+  | 'narration'
 >;
-
-/** Whether a node looks different after this mark. The machines of single operations change too often to count. */
-function changesNode({ kind, moved }: Mark): boolean {
-  return moved ? moved.machine === '' || moved.machine.includes('/') : kind !== 'note';
-}
 
 export class SnapshotWriter {
   private readonly session: Session;
   private readonly onNarrationLoaded: () => void;
-  private last = { atMs: -Infinity, events: 0, wasEarly: false };
+  private last = { atMs: -Infinity, events: 0, tokens: MAX_TOKENS };
   private readonly sentSummaries = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
@@ -58,15 +64,19 @@ export class SnapshotWriter {
     const { session, last } = this;
     const ageMs = nowMs - last.atMs;
     const isDue = ageMs >= everyMs || this.sentInputs !== session.branch.inputs;
-    const isEarly = !isDue && !last.wasEarly && ageMs >= EARLY_SHARE * everyMs && this.hasNodeChanged();
-    if (!isDue && !isEarly) {
-      const marksFrom = this.sentMarks.count;
-      return { isSnapshot: false, summaries: [], marks: [], marksFrom, clips: null, log: null, refusals: [] };
+    const hasStateChange = this.hasStateChanged();
+    // The interval can be zero or infinite.
+    const refill = ageMs >= MAX_TOKENS * everyMs ? MAX_TOKENS : (TOKENS_PER_INTERVAL * ageMs) / everyMs;
+    const tokens = Math.min(MAX_TOKENS, last.tokens + refill);
+    if (!isDue && !(hasStateChange && tokens >= 1)) {
+      const history = { marks: [], marksFrom: this.sentMarks.count, clips: null, log: null };
+      return { isSnapshot: false, hasStateChange, summaries: [], ...history, refusals: [] };
     }
-    this.last = { atMs: nowMs, events: session.sim.world.events, wasEarly: isEarly };
+    this.last = { atMs: nowMs, events: session.sim.world.events, tokens: Math.max(0, tokens - 1) };
     const narration = this.narration(nowMs, charts);
     return {
       isSnapshot: true,
+      hasStateChange,
       summaries: this.changedSummaries(charts),
       ...this.newHistory(),
       refusals: session.refusals.take().map(({ sentence }) => sentence),
@@ -75,9 +85,9 @@ export class SnapshotWriter {
   }
 
   /** After a rewind the session also has the marks of the future, so they are compared by their events. */
-  private hasNodeChanged(): boolean {
+  private hasStateChanged(): boolean {
     const { marks, sim } = this.session;
-    const latest = marks.findLast((mark) => mark.event <= sim.world.events && changesNode(mark));
+    const latest = marks.findLast((mark) => mark.event <= sim.world.events && mark.kind !== 'note');
     return latest !== undefined && latest.event > this.last.events;
   }
 

@@ -23,7 +23,7 @@ function show(
   messages: number[][],
   change: { us?: number; detail?: MessageDetailLevel; links?: number } = {},
 ): void {
-  run.frames.latest = {
+  run.frames.drawn = {
     position: { branch: 'b0', us: change.us ?? 50, events: 0 },
     detail: change.detail ?? 'single',
     messages: Float64Array.from(messages.flat()),
@@ -35,7 +35,7 @@ function show(
 const there = (number: number, sentAtUs = 0, arrivesAtUs = 100) => [0, number, sentAtUs, arrivesAtUs, 0, 1];
 
 beforeEach(() => {
-  run.frames.latest = null;
+  run.frames.drawn = null;
   useLab.setState({ life: 'paused', speed: 1 });
 });
 
@@ -81,7 +81,7 @@ describe('the message under the pointer', () => {
   it('is none while the frame is of another scene, or there is no frame', () => {
     show([there(7)], { links: 3 });
     expect(nearestMessage(scene, { x: 200, y: 54 }, 14)).toBeNull();
-    run.frames.latest = null;
+    run.frames.drawn = null;
     expect(nearestMessage(scene, { x: 200, y: 54 }, 14)).toBeNull();
   });
 

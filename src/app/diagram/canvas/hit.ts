@@ -56,7 +56,7 @@ const MIN_CLICKABLE_US = 150_000;
  * click count, and at half the distance, so that a near miss selects the link.
  */
 export function nearestMessage(scene: Scene, at: Point, radius: number) {
-  const frame = controller.frames.latest;
+  const frame = controller.frames.drawn;
   if (frame?.detail !== 'single' || frame.links.length / LINK_FRAME_STRIDE !== scene.tracks.length)
     return null;
   let nearestHit: MessageSelection | null = null;

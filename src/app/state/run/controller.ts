@@ -39,7 +39,7 @@ import {
 
 export class RunController {
   readonly frames = new FrameBus();
-  readonly snapshots = new Snapshots();
+  readonly snapshots = new Snapshots(this.frames);
   readonly pinnedRun = new PinnedRun();
   /** Set during a *Why?* replay: it returns to the position before the replay, and must precede any action. */
   leaveReplay: (() => Promise<void>) | null = null;

@@ -41,6 +41,7 @@ export class PinnedRun {
     if (frame.run !== this.run) return false;
     this.frames.emit(frame);
     if (!frame.isSnapshot) return true;
+    this.frames.release();
     const { summaries, us } = usePinnedRun.getState();
     const change: Partial<PinnedRunState> = {};
     if (frame.position.us !== us) change.us = frame.position.us;

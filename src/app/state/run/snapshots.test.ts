@@ -54,6 +54,37 @@ it('goes on updating the cards while a reader waits for its code', async () => {
   expect(state().position.us).toBeGreaterThan(750_000);
 });
 
+it('holds the messages until a slow reader has shown the last of two changes', async () => {
+  const { controller, done } = await openPage();
+  await animate(3);
+  const answers: (() => void)[] = [];
+  controller.snapshots.subscribe(async () => {
+    await new Promise<void>((answer) => answers.push(answer));
+    return () => undefined;
+  });
+  const before = controller.frames.drawn;
+  const changes = [];
+  for (const target of ['back', 'front']) {
+    vi.advanceTimersByTime(1);
+    await done(controller.act({ action: 'crash', target, args: [] }));
+    changes.push(controller.frames.latest);
+  }
+  expect(controller.frames.drawn).toBe(before);
+  for (const change of changes) {
+    answers.shift()?.();
+    await settle();
+    expect(controller.frames.drawn).toBe(change);
+  }
+});
+
+it('moves the messages on when a reader never shows a change', async () => {
+  const { controller, done } = await openPage();
+  controller.snapshots.subscribe(() => new Promise(() => undefined));
+  await done(controller.act({ action: 'crash', target: 'back', args: [] }));
+  await animate(125);
+  expect(controller.frames.drawn?.position.us).toBe(2_000_000);
+});
+
 it('keeps time on a slow device, which gets fewer snapshots until it is fast again', async () => {
   const { controller, shown } = await openWithReader();
   await animate(50, 200);

@@ -1,8 +1,10 @@
 /**
  * While the run plays, all printed numbers come from one snapshot. When the worker marks a frame as a snapshot, cards,
  * charts and views request their data before the next tick, so all of it has that frame's time. It is shown in one render.
+ * After a change of state, the messages and the clock wait for that render.
  */
 import type { Frame } from '../../../protocol/messages';
+import type { FrameBus } from './frame-bus';
 import { frameLoad } from './frame-load';
 import { storeHistory, storeNumbers } from './store-actions';
 
@@ -10,11 +12,16 @@ import { storeHistory, storeNumbers } from './store-actions';
 export type SnapshotReader = () => Promise<() => void>;
 
 export class Snapshots {
+  private readonly frames: FrameBus;
   private readonly readers = new Set<SnapshotReader>();
   /** The frame whose readers have not all answered yet. */
   private pending: Frame | null = null;
   private isReading = false;
   private hasNewReader = false;
+
+  constructor(frames: FrameBus) {
+    this.frames = frames;
+  }
 
   /** Whether a reader waits for its first snapshot. */
   get isWanted(): boolean {
@@ -32,7 +39,10 @@ export class Snapshots {
   show(frame: Frame, isPlayback: boolean): void {
     storeHistory(frame);
     if (isPlayback) void this.take(frame);
-    else this.storeAlone(frame);
+    else {
+      this.storeAlone(frame);
+      this.frames.release();
+    }
   }
 
   /** Shows a frame together with the data of all readers. */
@@ -54,6 +64,10 @@ export class Snapshots {
     });
     this.flush();
     for (const [i, reader] of readers.entries()) if (this.readers.has(reader)) results[i]?.();
+    this.frames.release(frame);
+    // A change of state that came during the reading has not reached the readers yet.
+    const missed = this.frames.heldSnapshot;
+    if (missed) void this.take(missed);
   }
 
   /** Shows a frame at once. A frame holds only what has changed, so an earlier one goes first. */

@@ -35,15 +35,15 @@ function cacheKeyOf({ log, position, summaries }: LabState): string {
 async function listMachines(
   run: RunDescription,
   known: readonly MachineOfNode[],
-  isCancelled: () => boolean,
 ): Promise<readonly MachineOfNode[]> {
   let fallback = known.length > 0 ? known : null;
   const knownOrDefault = async (): Promise<readonly MachineOfNode[]> =>
     (fallback ??= (await controller.tryRequest('defaultMachines', {})) ?? NONE);
   const machines: MachineOfNode[] = [];
-  for (const { id } of run.nodes) {
-    const details = await controller.tryRequest('inspect', { node: id });
-    if (isCancelled()) return NONE;
+  // On a slow device each round trip costs a frame, so all nodes are asked at once.
+  const all = await Promise.all(run.nodes.map(({ id }) => controller.tryRequest('inspect', { node: id })));
+  for (const [i, { id }] of run.nodes.entries()) {
+    const details = all[i];
     if (details?.summary.life === 'down')
       machines.push(...(await knownOrDefault()).filter(({ node }) => node === id));
     else machines.push(...(details?.machines ?? []).map((machine) => ({ node: id, machine })));
@@ -60,11 +60,9 @@ export function useMachines(): readonly MachineOfNode[] | null {
     const known = useMachineCache.getState();
     if (!opened || (known.run === opened && known.cacheKey === cacheKey)) return;
     let isCancelled = false;
-    void listMachines(opened, known.run === opened ? known.machines : NONE, () => isCancelled).then(
-      (machines) => {
-        if (!isCancelled) useMachineCache.setState({ run: opened, cacheKey, machines });
-      },
-    );
+    void listMachines(opened, known.run === opened ? known.machines : NONE).then((machines) => {
+      if (!isCancelled) useMachineCache.setState({ run: opened, cacheKey, machines });
+    });
     return () => {
       isCancelled = true;
     };

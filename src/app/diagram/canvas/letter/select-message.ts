@@ -21,7 +21,7 @@ export const useSelectedMessage = create<{ message: MessageRef | null; at: Point
  * Pauses the run and selects a message. If it has been delivered since the frame on screen, seeks back to that frame.
  */
 export async function selectMessage({ link, number }: MessageRef, at: Point | null = null): Promise<void> {
-  const shownPosition = controller.playing ? controller.frames.latest?.position : undefined;
+  const shownPosition = controller.playing ? controller.frames.drawn?.position : undefined;
   controller.pause();
   if (shownPosition && !(await controller.tryRequest('message', { link, number })))
     await controller.seek(shownPosition.us, shownPosition.events);
@@ -33,7 +33,7 @@ export async function selectMessage({ link, number }: MessageRef, at: Point | nu
 /** Cycles through the messages in flight in order of arrival, starting with the one that the next step delivers. */
 export function selectNextMessage(): void {
   const { selection, step } = useLab.getState();
-  const rows = controller.frames.latest?.messages ?? [];
+  const rows = controller.frames.drawn?.messages ?? [];
   const inFlight = Array.from({ length: rows.length / MESSAGE_STRIDE }, (_, row) => {
     const [link = 0, number = 0, , dueUs = 0] = rows.slice(row * MESSAGE_STRIDE, (row + 1) * MESSAGE_STRIDE);
     return { link, number, dueUs };
