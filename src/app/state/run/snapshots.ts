@@ -3,6 +3,7 @@
  * charts and views request their data before the next tick, so all of it has that frame's time. It is shown in one render.
  * After a change of state, the messages and the clock wait for that render.
  */
+import { flushSync } from 'react-dom';
 import type { Frame } from '../../../protocol/messages';
 import type { FrameBus } from './frame-bus';
 import { frameLoad } from './frame-load';
@@ -62,8 +63,11 @@ export class Snapshots {
     const results = await Promise.all(readers.map((read) => read())).finally(() => {
       this.isReading = false;
     });
-    this.flush();
-    for (const [i, reader] of readers.entries()) if (this.readers.has(reader)) results[i]?.();
+    // React could otherwise put off the render until after the messages are painted.
+    flushSync(() => {
+      this.flush();
+      for (const [i, reader] of readers.entries()) if (this.readers.has(reader)) results[i]?.();
+    });
     this.frames.release(frame);
     // A change of state that came during the reading has not reached the readers yet.
     const missed = this.frames.heldSnapshot;
