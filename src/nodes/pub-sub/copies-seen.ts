@@ -1,49 +1,43 @@
 /** What has become of the copies of the last messages for one subscriber, as an observer sees it. */
-import { diskOf, isGood, type SeenNode, type Sent } from '../../kernel/index';
+import { diskOf, isGood, type SeenNode } from '../../kernel/index';
 import { countPassing } from '../../patterns/pub-sub/index';
 import type { Watched } from '../serving/details/contract';
 import type { LogEntry } from '../serving/details/log';
 import { areConnected } from '../serving/details/reach';
+import { sentOf } from '../serving/details/sent';
 import type { NewsBody } from '../serving/messages';
 import { BROKER } from './kinds';
-import type { PubSubMessages } from './messages';
 
 const NEWEST = 200;
 export const COLUMNS = 13;
 
 /** The numbers of the last messages of a broker that the trace knows from their start. */
-export function publishedBy(broker: SeenNode, { recent }: Watched): number[] {
+export function publishedBy(broker: SeenNode, seen: Watched): number[] {
   const last = countPassing(diskOf(broker, BROKER)?.topic.numbers ?? new Map<number, number>(), 0);
-  const isTaken = ({ to, role }: Sent<PubSubMessages>): boolean => to === broker.id && role === 'request';
-  const known = recent().filter(
-    ({ kind, subject }) => kind === 'deliver' && isTaken(subject as Sent<PubSubMessages>),
+  const known = sentOf(seen).filter(
+    ({ message: { to, role }, fate }) => to === broker.id && role === 'request' && !fate,
   );
   const length = Math.min(NEWEST, last, known.length);
   return Array.from({ length }, (_, i) => last - length + 1 + i);
 }
 
 /** The messages that were pushed to a subscriber: their time in the broker, and whether it has handled them. */
-function pushedTo(id: string, { recent }: Watched): Map<number, { keptUs: number; isHandled: boolean }> {
-  const [pushed, calls] = [
+function pushedTo(id: string, seen: Watched): Map<number, { keptUs: number; isHandled: boolean }> {
+  const pushes = sentOf(seen).flatMap(({ message: { type, to, body, sentAtUs }, reply }) => {
+    if (type !== 'news' || to !== id) return [];
+    const handledUs = reply?.message.status && isGood(reply.message.status) ? reply.message.sentAtUs : -1;
+    return { news: body as NewsBody, sentAtUs, handledUs };
+  });
+  const [pushed, newestBySubject] = [
     new Map<number, { keptUs: number; isHandled: boolean }>(),
-    new Map<number, NewsBody>(),
+    new Map<number, number>(),
   ];
-  const newestBySubject = new Map<number, number>();
-  for (const { kind, subject, atUs } of recent()) {
-    const message = subject as Sent<PubSubMessages>;
-    if (kind !== 'send' || message.type !== 'news') continue;
-    if (message.role === 'request' && message.to === id) {
-      calls.set(message.call, message.body);
-      if (!pushed.get(message.body.id)?.isHandled)
-        pushed.set(message.body.id, { keptUs: atUs - message.body.publishedAtUs, isHandled: false });
-    } else if (message.from === id && message.status && isGood(message.status)) {
-      const news = calls.get(message.call);
-      const copy = news && pushed.get(news.id);
-      // A subscriber discards a message that a later one has overtaken.
-      if (!copy || news.id < (newestBySubject.get(news.subject) ?? 0)) continue;
-      newestBySubject.set(news.subject, news.id);
-      copy.isHandled = true;
-    }
+  for (const { news, sentAtUs, handledUs } of pushes.sort((a, b) => a.handledUs - b.handledUs)) {
+    // A subscriber discards a message that a later one has overtaken.
+    const isHandled = handledUs >= 0 && news.id >= (newestBySubject.get(news.subject) ?? 0);
+    if (isHandled) newestBySubject.set(news.subject, news.id);
+    if (!pushed.get(news.id)?.isHandled)
+      pushed.set(news.id, { keptUs: sentAtUs - news.publishedAtUs, isHandled });
   }
   return pushed;
 }

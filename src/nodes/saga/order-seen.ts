@@ -43,7 +43,7 @@ export function orchestratedOrder(seen: Watched): SeenOrder | undefined {
 
 function chooseOrder<T extends OrderProgress>(
   all: readonly T[],
-  { nowUs, secondUs, asked, operation }: Watched,
+  { nowUs, secondUs, followed, operation }: Watched,
 ): T | undefined {
   const stepUs = HELD_SEC.calm * secondUs;
   // It moves in steps. Otherwise a lasting fault would show another order at each snapshot.
@@ -55,7 +55,7 @@ function chooseOrder<T extends OrderProgress>(
   // A newer order can overtake it, and be rejected first.
   const awaited = late.find(({ mode, beganAtUs }) => mode === 'forward' && beganAtUs > nowUs - stepUs);
   return (
-    all.find(({ id }) => id === asked || orderName(id) === operation) ??
+    all.find(({ id }) => id === followed || orderName(id) === operation) ??
     // An order whose last step is stuck may be complete for its buyer, so it shows the trouble least.
     late.find(({ steps }) => steps.slice(0, -1).includes('stuck')) ??
     late.find(({ id, steps }) => steps.includes('refused') && id <= (awaited?.id ?? id)) ??

@@ -1,12 +1,11 @@
 /** The last requests of clients with sessions, as an observer sees them. */
-import type { Message } from '../../kernel/index';
 import { clientFields } from '../serving/client-fields';
-import type { Bar } from '../serving/details/attempts';
-import type { Watched } from '../serving/details/contract';
-import { triesOf } from '../serving/details/tries';
+import type { Period, Watched } from '../serving/details/contract';
+import { periodOf, sentOf, tripOf, type Outcome } from '../serving/details/sent';
 import type { SessionAnswer, SessionFate } from './messages';
 
-export type Visit = Pick<Bar, 'fromUs' | 'end'> & {
+export type Visit = Period & {
+  end?: Outcome;
   request: number;
   client: number;
   /** The node that the client has asked, and the server that has replied. */
@@ -24,25 +23,16 @@ export function visitsOf(seen: Watched): Visit[] {
   const ofKind = (name: string): string[] =>
     seen.world.nodes.flatMap(({ id, kind }) => (kind === name ? id : []));
   const [sources, servers] = [ofKind('session-clients'), ofKind('session-server')];
-  const replies = new Map<number, Message<string, Partial<SessionAnswer> | null>>();
-  for (const { kind, subject } of seen.recent()) {
-    const sent = subject as Message<string, Partial<SessionAnswer> | null>;
-    if (kind === 'send' && sent.role === 'reply' && servers.includes(sent.from))
-      replies.set(sent.request, sent);
-  }
-  return triesOf(seen, ({ from }) => sources.includes(from)).map(({ message, bar: { fromUs, end, to } }) => {
-    const { request } = message;
-    const reply = replies.get(request);
-    const session = end === 'answer' ? reply?.body?.session : undefined;
-    return {
-      request,
-      client: clientFields(message).client ?? 0,
-      door: to,
-      fromUs,
-      end,
-      server: reply?.from,
-      session,
-    };
+  return sentOf(seen).flatMap((sent): Visit | [] => {
+    const [{ from, to: door, role, request }, end] = [sent.message, sent.outcome];
+    if (role === 'note' || !sources.includes(from)) return [];
+    const served = tripOf(seen, sent).findLast(({ message, reply }) => reply && servers.includes(message.to));
+    const answer = served?.reply?.message.body as Partial<SessionAnswer> | null | undefined;
+    const [client, session] = [
+      clientFields(sent.message).client ?? 0,
+      end === 'answer' ? answer?.session : undefined,
+    ];
+    return { ...periodOf(sent), end, request, client, door, server: served?.message.to, session };
   });
 }
 
@@ -64,6 +54,7 @@ export function followedVisits(seen: Watched, door?: string): Visit[] {
   const hasMoved = ([before, visit]: Visit[]): boolean => before.server !== visit.server;
   const sinceUs = troubleUs !== null && troubleUs > nowUs - LATELY_SEC * secondUs ? troubleUs : Infinity;
   return (
+    pairs.find(([, { request }]) => request === seen.followed) ??
     pairs.find(([, { session }]) => session === 'lost') ??
     pairs.find(([, { end }]) => end !== 'answer') ??
     pairs.find((pair) => pair[1].fromUs >= sinceUs && hasMoved(pair)) ??

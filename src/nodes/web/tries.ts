@@ -1,11 +1,11 @@
 /** What an observer knows of the recent requests to a shop. */
-import type { Message } from '../../kernel/index';
 import { headerOf, jsonObjectOf, type HttpResponse } from '../../patterns/edge/index';
 import { fateOf, ORDERS, SCRIPTS } from '../../patterns/web-defences/index';
 import { httpRequestIn, httpResponseIn } from '../serving/http';
 import type { Arrow } from '../serving/details/arrows';
 import type { GateTable } from '../serving/details/gates';
-import type { Watched } from '../serving/details/contract';
+import type { Period, Watched } from '../serving/details/contract';
+import { sentOf } from '../serving/details/sent';
 import { WEB_APP, WEB_USERS } from './kinds';
 import { formOf, type CommentView, type WebQuestion } from './messages';
 
@@ -25,21 +25,22 @@ export type Exchange = {
 };
 
 /** The requests that were answered lately, the oldest first. One that was forwarded is there for each hop. */
-export function exchangesOf({ node, recent, nowUs, secondUs }: Watched): Exchange[] {
-  const [asked, all] = [new Map<string, WebQuestion | null>(), [] as Exchange[]];
-  for (const { kind, subject, atUs } of recent()) {
-    if ((kind !== 'deliver' && kind !== 'send') || atUs < nowUs - SHOWN_SEC * secondUs) continue;
-    const message = subject as Message;
-    const { role, from, to, call, body } = message;
+export function exchangesOf(seen: Watched): Exchange[] {
+  const all = sentOf(seen).flatMap(({ message, reply }): Exchange | [] => {
+    const { from, to } = message;
     // A node knows its own response as soon as it sends it.
-    if (kind !== (role === 'reply' && from === node.id ? 'send' : 'deliver')) continue;
-    if (role === 'request') asked.set(`${from} ${call}`, httpRequestIn(message));
-    const [request, response] = [asked.get(`${to} ${call}`), httpResponseIn(body)];
-    if (role === 'reply' && request && response)
-      all.push({ from: to, to: from, atUs, repliedAtUs: message.sentAtUs, request, response });
-  }
-  return all;
+    const atUs = to === seen.node.id ? reply?.message.sentAtUs : reply?.arrivedUs;
+    if (!reply || atUs === undefined || atUs < seen.nowUs - SHOWN_SEC * seen.secondUs) return [];
+    const [request, response] = [httpRequestIn(message), httpResponseIn(reply.message.body)];
+    return request && response
+      ? { from, to, atUs, repliedAtUs: reply.message.sentAtUs, request, response }
+      : [];
+  });
+  return all.sort((a, b) => a.atUs - b.atUs);
 }
+
+export const periodAt = (last?: { atUs: number }): Period | undefined =>
+  last && { fromUs: last.atUs, untilUs: last.atUs };
 
 /** What the sender has typed, or else the path. */
 export function typedIn(request: WebQuestion): string {

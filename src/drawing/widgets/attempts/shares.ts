@@ -101,7 +101,7 @@ function drawRow(row: Row, layout: Layout, y: number, ownInk?: Ink): DrawnRow {
   const [{ share, dots, note, criterion }, { width, pitch, inlet, bend }] = [row, layout];
   const isFailing = note?.stress === 'hurts';
   const ink: Ink = ownInk ?? (isFailing ? 'bad' : share === null ? 'ink3' : 'acc');
-  const thick = share === null ? 2 : 3 + Math.min(0.45, share) * Math.min(60, pitch * 0.8);
+  const thick = share === null ? 2 : 3 + Math.min(0.45, share || 0) * Math.min(60, pitch * 0.8);
   const labelWidth = widthOf(labelOf({ ...row, share: share === null ? null : 0.88 }), LABEL) + 22;
   const [end, run] = [width - labelWidth, bend - inlet.x];
   const legs: PathSegment[] = [

@@ -23,7 +23,8 @@ const LINE_HEIGHT = 26;
 /** The width of the U-turn arrows for rejected clients, and the minimum field height at which they are drawn. */
 const U_TURN = { width: 76, from: 200 };
 
-const formatCount = (count: number): string => Math.round(count).toLocaleString('en-US');
+const formatCount = (count: number): string =>
+  Number.isNaN(count) ? '–' : Math.round(count).toLocaleString('en-US');
 
 /** Draws the dots of one state. Those in the state `lacks` are hollow. */
 function dots(state: Part['state'], places: readonly number[], radius: number, isSquare = false): Mark[] {

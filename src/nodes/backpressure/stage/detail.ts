@@ -1,10 +1,11 @@
 /** The detail view of a stage: the items in its buffer, and its workers. */
-import { stateOf, type Message, type SeenNode } from '../../../kernel/index';
+import { stateOf, type SeenNode } from '../../../kernel/index';
 import { buffered } from '../../../patterns/backpressure/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail, Item, LabelledValue } from '../../serving/details/widgets';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
+import { sentOf } from '../../serving/details/sent';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { counted } from '../../serving/phrases';
 import { STAGE } from '../kinds';
@@ -80,14 +81,15 @@ function flowControlOf(seen: Stage): Vessel['flowControl'] {
   }
   const { count, last } = discardsOf(seen);
   const isActive = last !== undefined;
-  if (!dropsItems(seen.params)) return { rule: 'shed', count, isActive, words: [`${count} rejected`] };
+  if (!dropsItems(seen.params))
+    return { rule: 'shed', count, isActive, words: [`${count} rejected so far`, `${count} rejected`] };
   const where = rule === 'dropNewest' ? 'on arrival' : 'at the head';
   return {
     rule,
     count,
     isActive,
     lastDropped: last,
-    words: [`${count} dropped ${where}`, `${count} dropped`],
+    words: [`${count} dropped ${where} so far`, `${count} dropped so far`, `${count} dropped`],
   };
 }
 
@@ -184,13 +186,12 @@ function buffer(seen: Stage): Vessel {
 
 /** Items go forwards. Backwards go the answer to a client, credits, or the word that a stage has no room. */
 function arrows(seen: Watched<StageContext['params']>): Arrow[] {
-  const { node, world, params, nowUs, secondUs, recent } = seen;
-  const entry = recent().findLast(
-    ({ kind, subject }) =>
-      kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).role === 'request',
+  const { node, world, params, nowUs, secondUs } = seen;
+  const last = sentOf(seen).findLast(
+    ({ message: { to, role }, fate }) => to === node.id && role === 'request' && !fate,
   );
-  if (!entry) return [];
-  const { from } = entry.subject as Message;
+  if (!last) return [];
+  const { from } = last.message;
   const back = { from: node.id, to: from };
   const sender = world.nodes.find(({ id }) => id === from);
   if (!node.up || !sender?.up || hasFaultyLink(world, node, sender)) return [];
@@ -204,7 +205,7 @@ function arrows(seen: Watched<StageContext['params']>): Arrow[] {
   const credits = { ...back, text: `credits left: ${left}|${counted(left, 'credit')}` };
   if (isHeld && grantsCredits && left === 0) return [item, { ...credits, look: 'repeat' }];
   if (hasWaitingSenders(node)) return [item, { ...back, text: 'full: wait|wait', look: 'repeat' }];
-  if (entry.atUs < nowUs - IDLE_SEC * secondUs) return [];
+  if ((last.arrivedUs ?? 0) < nowUs - IDLE_SEC * secondUs) return [];
   if (grantsCredits) return [item, { ...credits, look: 'note' }];
   return sender.kind === STAGE ? [item] : [item, { ...back, text: 'accepted', look: 'answers' }];
 }

@@ -3,13 +3,15 @@ import type { SeenNode } from '../../../kernel/index';
 import { defineDetail } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
-import { triesOf, type Shares, type Try } from '../../serving/details/tries';
+import { sentInWindow, sentOf, type Sent } from '../../serving/details/sent';
+import type { Shares } from '../../serving/details/tries';
 import { BALANCER } from '../kinds';
 import type { BalancerContext } from './fleet';
 import { balancerParams, LOAD_AWARE } from './params';
 import type { BalancerNodeState } from './state';
 import { strategyDetail, type Balancer } from './strategy-detail';
 
+/** The remarks judge a server by the requests of so many real seconds. */
 const SPAN_SEC = 4;
 const DOTS_SEC = 0.7;
 /** A longer headline would take a line of its own, and push the streams away from their servers. */
@@ -52,13 +54,13 @@ const REASONS: Partial<Record<Balancer['params']['strategy'], { more: Remark; fe
 function noteOf(
   { state: { fleet }, params }: Balancer,
   { id, up }: SeenNode,
-  own: readonly Try[],
+  own: readonly Sent[],
   weight: number,
 ): Remark | undefined {
   if (own.length === 0 && !up) return remark('warns', 'down');
   if (!up && fleet.lookup) return remark('hurts', 'dead, but still called', 'still called');
   const reasons = REASONS[params.strategy];
-  const ends = own.flatMap(({ bar }) => bar.end ?? []);
+  const ends = own.flatMap(({ outcome }) => outcome ?? []);
   const [errors, timeouts] = ['error', 'timeout'].map(
     (how) => ends.filter((end) => end === how).length > ends.length / 2,
   );
@@ -75,35 +77,29 @@ function noteOf(
 
 function servers(seen: Balancer): Shares {
   const { node, params, nowUs, secondUs, named } = seen;
-  const sent = triesOf(
-    seen,
-    ({ from, role, sentAtUs }) =>
-      from === node.id && role === 'request' && sentAtUs > nowUs - SPAN_SEC * secondUs,
-  );
-  const all = named(params.servers).map((server) => ({
-    server,
-    out: whyOut(seen, server.id),
-    own: sent.filter(({ bar }) => bar.to === server.id),
-  }));
-  const used = all.filter(({ out }) => !out);
-  const total = used.reduce((sum, { own }) => sum + own.length, 0);
+  const isOwn = ({ message: { from, role } }: Sent): boolean => from === node.id && role === 'request';
+  const own = sentOf(seen).filter(isOwn);
+  const all = named(params.servers).map((server) => ({ server, out: whyOut(seen, server.id) }));
+  const used = all.flatMap(({ server, out }) => (out ? [] : server.id));
+  const sentTo = (ids: readonly string[], some: readonly Sent[]): Sent[] =>
+    some.filter(({ message }) => ids.includes(message.to));
+  // Under heavy traffic the index covers less than the window, and its requests are a sample.
+  const counted = sentTo(used, sentInWindow(seen)?.filter(isOwn) ?? own);
+  const judged = sentTo(used, own).filter(({ message }) => message.sentAtUs > nowUs - SPAN_SEC * secondUs);
   // With a registry or an orchestrator, the card is about which servers are listed.
   const isLevel = Boolean(seen.state.fleet.lookup ?? seen.state.fleet.ready);
   const strategy = isLevel ? null : strategyDetail(seen);
-  const rows = all.map(({ server, out, own }) => {
+  const rows = all.map(({ server, out }) => {
     if (out) return { name: server.id, share: null, dots: [], note: out };
-    const share = own.length / (total || 1);
-    const dots = own.map(({ bar }) => (nowUs - bar.fromUs) / (DOTS_SEC * secondUs)).filter((far) => far <= 1);
-    const note = noteOf(seen, server, own, share * used.length);
+    const share = sentTo([server.id], counted).length / counted.length;
+    const latest = sentTo([server.id], judged);
+    const dots = latest
+      .map(({ message }) => (nowUs - message.sentAtUs) / (DOTS_SEC * secondUs))
+      .filter((far) => far <= 1);
+    const note = noteOf(seen, server, latest, (latest.length * used.length) / (judged.length || 1));
     return { name: server.id, share, dots, note, criterion: strategy?.criteria.get(server.id) };
   });
-  return {
-    is: 'attempts',
-    form: 'shares',
-    isLevel,
-    choice: strategy?.choice,
-    rows,
-  };
+  return { is: 'attempts', form: 'shares', isLevel, choice: strategy?.choice, rows };
 }
 
 function head({ params, state: { fleet } }: Balancer): Pick<CardDetail, 'setting' | 'said'> {

@@ -8,6 +8,7 @@ import { getsRequests } from '../../../patterns/health/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Choice, Criterion, HashRing } from '../../serving/details/choice';
 import type { Seen } from '../../serving/details/contract';
+import { sentOf } from '../../serving/details/sent';
 import { knownLoad, type BalancerContext } from './fleet';
 import type { BalancerNodeState } from './state';
 import { strategyChangedAtUs } from './strategy-change';
@@ -24,12 +25,11 @@ const HASH_RANGE = 2 ** 32;
 const clientOf = (message: Message): number => clientFields(message).client ?? 0;
 
 /** The recent requests that the present strategy has assigned, oldest first. */
-function picksOf({ recent, world, node }: Balancer): Message[] {
-  const sinceUs = strategyChangedAtUs(world, node.id);
-  return recent()
-    .filter(({ kind, atUs }) => kind === 'send' && atUs > sinceUs)
-    .map(({ subject }) => subject as Message)
-    .filter(({ from, role }) => from === node.id && role === 'request');
+function picksOf(seen: Balancer): Message[] {
+  const sinceUs = strategyChangedAtUs(seen.world, seen.node.id);
+  return sentOf(seen)
+    .map(({ message }) => message)
+    .filter(({ from, role, sentAtUs }) => from === seen.node.id && role === 'request' && sentAtUs > sinceUs);
 }
 
 /** Consecutive picks. The sample is renewed only every two seconds, so that it can be read. */

@@ -112,7 +112,7 @@ function jitterOf(seen: Gateway): Strip | undefined {
 
 function refusedBy({ count, nowUs }: Gateway): LabelledValue {
   const refused = Math.round(count('refused', nowUs));
-  return { value: grouped(refused), says: 'attempts rejected', stress: refused > 0 ? 'hurts' : 'calm' };
+  return { value: grouped(refused), says: 'rejected so far', stress: refused > 0 ? 'hurts' : 'calm' };
 }
 
 export const detail = defineDetail<GatewayState, GatewayContext['params']>({

@@ -2,22 +2,24 @@
 import type { Lent, Watched } from '../../serving/details/contract';
 import type { LogEntry } from '../../serving/details/log';
 import { NO_NUMBER } from '../../serving/details/notes';
-import { sentOf } from '../../serving/details/sent';
+import { sentInWindow } from '../../serving/details/sent';
 import type { Wire } from '../../serving/details/widgets';
 import { isGone, lookupOf } from '../parties';
 
 /** The card of an application that does its own discovery. */
 export function ownList(seen: Watched): Lent {
-  const { node, named, nowUs, secondUs } = seen;
+  const { node, named, windowSec } = seen;
   const lookup = lookupOf(node);
   if (!lookup) return { widgets: [] };
-  const callees = sentOf(seen).flatMap(({ message: { from, to, role, sentAtUs } }) =>
-    from === node.id && role === 'request' && sentAtUs > nowUs - secondUs ? to : [],
+  const calls = sentInWindow(seen)?.filter(
+    ({ message }) => message.from === node.id && message.role === 'request',
   );
+  const rateTo = (id: string): number | string =>
+    calls ? Math.round(calls.filter(({ message }) => message.to === id).length / windowSec) : '–';
   const entries = (lookup.instances ?? []).map((id, at): LogEntry => ({
     at,
     text: id,
-    end: `${callees.filter((to) => to === id).length} recent calls`,
+    end: `${rateTo(id)} calls/s`,
     state: named(id).every(isGone) ? 'harm' : 'fresh',
   }));
   return {

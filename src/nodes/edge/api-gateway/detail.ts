@@ -1,5 +1,5 @@
 /** The detail view of a gateway: its checks in their order, and how far the requests of each sender get. */
-import { stateOf, US_PER_S, type Message } from '../../../kernel/index';
+import { stateOf, US_PER_S } from '../../../kernel/index';
 import { CAUSES, isSafe, type Cause, type HttpResponse } from '../../../patterns/edge/index';
 import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/http';
 import type { Arrow } from '../../serving/details/arrows';
@@ -7,8 +7,8 @@ import { defineDetail, type Seen, type Watched } from '../../serving/details/con
 import type { Gate, GateLane, Gates } from '../../serving/details/gates';
 import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
-import { entriesOf } from '../../serving/details/own-entries';
 import { areConnected } from '../../serving/details/reach';
+import { knownSinceUs, sentOf } from '../../serving/details/sent';
 import { forgeryTest } from '../forged';
 import { API_GATEWAY, TOKEN_CLIENT } from '../kinds';
 import { bearerOf, claimedUserOf, THIEF_ADDRESS } from '../site';
@@ -38,19 +38,16 @@ function causeOf({ status, body }: HttpResponse): Cause | undefined {
 }
 
 /** The commonest first. Logins pass no check of a token, and are left out. */
-function fatesOf({ node, params, recent, world }: Gateway, sinceUs: number): Fate[] {
-  const [asked, fates] = [new Map<string, HttpQuestion | null>(), new Map<string, Fate>()];
+function fatesOf(seen: Gateway, sinceUs: number): Fate[] {
+  const [{ node, params, world }, fates] = [seen, new Map<string, Fate>()];
   const isForged = forgeryTest(world);
   // A thief has one token, so only his newest request says whether it still works.
   const newest = new Map<string, { call: number; fate: Fate }>();
-  for (const { kind, subject, atUs } of entriesOf(node, recent)) {
-    if (kind !== 'send' && kind !== 'deliver') continue;
-    const message = subject as Message;
-    const { role, from, to, call, body } = message;
-    if (kind === 'deliver' && role === 'request') asked.set(`${from} ${call}`, httpRequestIn(message));
-    if (kind !== 'send' || role !== 'reply' || atUs < sinceUs) continue;
-    const [request, response] = [asked.get(`${to} ${call}`), httpResponseIn(body)];
-    if (request === undefined || !response || (request && isLogin(params, request))) continue;
+  for (const { message, reply } of sentOf(seen)) {
+    if (message.to !== node.id || message.role !== 'request' || !reply) continue;
+    const { to, call, body, sentAtUs } = reply.message;
+    const [request, response] = [httpRequestIn(message), httpResponseIn(body)];
+    if (sentAtUs < sinceUs || !response || (request && isLogin(params, request))) continue;
     // The lane of a sender that is cut off would look as if its requests still arrived.
     if (!areConnected(world, to, node.id)) continue;
     const token = request && bearerOf(request);
@@ -224,8 +221,8 @@ function arrows(seen: Watched<GatewayParams>): Arrow[] {
 }
 
 function gates(seen: Gateway): Gates {
-  const { params, state, nowUs, secondUs, recent } = seen;
-  const sinceUs = Math.max(nowUs - COUNTED_SEC * secondUs, recent().at(0)?.atUs ?? 0);
+  const { params, state, nowUs, secondUs } = seen;
+  const sinceUs = Math.max(nowUs - COUNTED_SEC * secondUs, knownSinceUs(seen));
   const { risk, checksRoles } = seen.named(params.policy).at(0)?.params ?? {};
   const riskGate = risk === 'ignored' ? { isOff: true } : risk === 'alerts' ? { hint: 'set by hand' } : {};
   const all = checksOf(params, state.without === 'fails open').map((check): Check =>

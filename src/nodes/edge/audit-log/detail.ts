@@ -1,20 +1,25 @@
 /** The detail view of an audit log: a recent record of each user. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { tableWidget, type Gates, type GateTable } from '../../serving/details/gates';
-import { sentOf, steadyUs } from '../../serving/details/sent';
+import { periodOf, sentOf, steadyUs, type Sent } from '../../serving/details/sent';
 import { WORDS } from '../api-gateway/words';
 import { AUDIT_LOG } from '../kinds';
 import type { AuditMessages } from '../messages';
 
-function records(seen: Watched): Gates {
+function batchesOf(seen: Watched): Sent[] {
   const untilUs = steadyUs(seen, { first: 0.5, every: 2, ago: 0 });
-  const written = sentOf(seen).flatMap(({ message, reply }) =>
-    message.to === seen.node.id &&
-    message.type === 'audit' &&
-    reply?.message.status === 'completed' &&
-    reply.message.sentAtUs <= untilUs
-      ? (message.body as AuditMessages['audit']['question']).records
-      : [],
+  return sentOf(seen).filter(
+    ({ message: { to, type }, reply }) =>
+      to === seen.node.id &&
+      type === 'audit' &&
+      reply?.message.status === 'completed' &&
+      reply.message.sentAtUs <= untilUs,
+  );
+}
+
+function records(seen: Watched): Gates {
+  const written = batchesOf(seen).flatMap(
+    ({ message }) => (message.body as AuditMessages['audit']['question']).records,
   );
   const latest = new Map(written.filter(({ user }) => user !== '').map((one) => [one.user, one]));
   const rows = [...latest.keys()]
@@ -29,4 +34,8 @@ function records(seen: Watched): Gates {
   return tableWidget({ title: 'A recent record of each user', rows });
 }
 
-export const detail = defineDetail({ kind: AUDIT_LOG, parts: { records } });
+export const detail = defineDetail({
+  kind: AUDIT_LOG,
+  parts: { records },
+  period: (seen) => batchesOf(seen).slice(-1).map(periodOf).at(0),
+});

@@ -1,5 +1,5 @@
 /** The detail view of an auth service: its workers, and the life of the tokens of one user. */
-import { stateOf, US_PER_S, type Message } from '../../../kernel/index';
+import { stateOf, US_PER_S } from '../../../kernel/index';
 import { jsonObjectOf } from '../../../patterns/edge/index';
 import { readToken } from '../../../patterns/tokens/index';
 import { httpResponseIn } from '../../serving/http';
@@ -7,8 +7,8 @@ import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import type { Lease, LeaseSpan } from '../../serving/details/lease';
 import { NO_NUMBER } from '../../serving/details/log';
-import { entriesOf } from '../../serving/details/own-entries';
 import { seatsOf, type Seats } from '../../serving/details/seats';
+import { knownSinceUs, sentOf } from '../../serving/details/sent';
 import { roughly, trueTimeUs } from '../../serving/details/times';
 import { forgeryTest } from '../forged';
 import { AUTH_SERVICE, TOKEN_CLIENT } from '../kinds';
@@ -37,12 +37,11 @@ function workers({ state, params, nowUs, world }: Auth): Seats {
 }
 
 /** The tokens that it has lately given out, each with its time. */
-function issuedBy({ node, recent }: Auth): [string, number][] {
-  return entriesOf(node, recent).flatMap(({ kind, subject, atUs }): [string, number][] => {
-    if (kind !== 'send') return [];
-    const response = httpResponseIn((subject as Message).body);
+function issuedBy(seen: Auth): [string, number][] {
+  return sentOf(seen).flatMap(({ message, reply }): [string, number][] => {
+    const response = reply && message.to === seen.node.id && httpResponseIn(reply.message.body);
     const token = response && jsonObjectOf(response.body)?.access_token;
-    return typeof token === 'string' ? [[token, atUs]] : [];
+    return reply && typeof token === 'string' ? [[token, reply.message.sentAtUs]] : [];
   });
 }
 
@@ -57,9 +56,7 @@ function token(seen: Auth): Lease {
   const stolen = robbed?.theft ? [...robbed.theft.earlier, robbed.theft.token] : [];
   const user = readToken(stolen.at(0) ?? '')?.claims.sub ?? userName(0);
   const notedUs = (by?: number): number =>
-    recent().findLast(({ kind, node: index }) => kind === 'log' && index === by)?.atUs ??
-    recent().at(0)?.atUs ??
-    0;
+    recent().findLast(({ kind, node: index }) => kind === 'log' && index === by)?.atUs ?? knownSinceUs(seen);
   const held = [...stolen, ...clients.map(({ sessions }) => sessions.get(0)?.token ?? '')];
   const known = new Map([...held.map((one): [string, number | null] => [one, null]), ...issuedBy(seen)]);
   const all = [...known].flatMap(([text, atUs]): LeaseSpan[] => {
@@ -71,7 +68,7 @@ function token(seen: Auth): Lease {
     const isRevoked =
       Number(claims.jti) <= (state.durable.revoked.get(user) ?? 0) && notedUs(node.index) < endUs;
     const [untilUs, left] = [isRevoked ? notedUs(node.index) : endUs, roughly(Math.max(0, endUs - nowUs))];
-    const fromUs = atUs ?? Math.min(recent().at(0)?.atUs ?? 0, endUs - params.tokenSec * US_PER_S);
+    const fromUs = atUs ?? Math.min(knownSinceUs(seen), endUs - params.tokenSec * US_PER_S);
     const says = [`${user}’s token`, 'token'];
     const end = untilUs > nowUs ? undefined : isRevoked ? 'revoked' : 'expired';
     const goesOn = untilUs > nowUs + SCALE_SEC * seen.secondUs ? ' →' : '';

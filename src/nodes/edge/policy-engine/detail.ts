@@ -1,10 +1,10 @@
 /** The detail view of a policy engine: its recent decisions by role, or the risk score of each user. */
 import { stateOf } from '../../../kernel/index';
 import { RIGHTS, roleOf, type Access, type AccessVerdict } from '../../../patterns/access/index';
-import { defineDetail, type Seen } from '../../serving/details/contract';
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import { tableWidget, type Gates, type GateTable } from '../../serving/details/gates';
 import { NO_NUMBER } from '../../serving/details/log';
-import { sentOf } from '../../serving/details/sent';
+import { periodOf, sentOf, type Sent } from '../../serving/details/sent';
 import { POLICY_ENGINE, TOKEN_CLIENT } from '../kinds';
 import type { EngineState } from './state';
 
@@ -15,20 +15,23 @@ type Row = GateTable['rows'][number];
 /** In wall-clock seconds. */
 const SHOWN_SEC = 8;
 
+function decided(seen: Watched): Sent[] {
+  const sinceUs = seen.nowUs - SHOWN_SEC * seen.secondUs;
+  return sentOf(seen).filter(
+    ({ message: { to, type, sentAtUs }, reply }) =>
+      to === seen.node.id &&
+      type === 'authorise' &&
+      sentAtUs > sinceUs &&
+      reply?.message.status === 'completed',
+  );
+}
+
 /** The latest decision for each key, in the order of the keys. */
 function decisionsBy(seen: Engine, keyOf: (access: Access) => string): Decision[] {
   const latest = new Map<string, Decision>();
-  for (const { message, reply } of sentOf(seen)) {
-    const isRecent = message.sentAtUs > seen.nowUs - SHOWN_SEC * seen.secondUs;
-    if (
-      message.to !== seen.node.id ||
-      message.type !== 'authorise' ||
-      !isRecent ||
-      reply?.message.status !== 'completed'
-    )
-      continue;
+  for (const { message, reply } of decided(seen)) {
     const access = message.body as Access;
-    latest.set(keyOf(access), { ...access, ...(reply.message.body as Pick<Decision, 'verdict'>) });
+    latest.set(keyOf(access), { ...access, ...(reply?.message.body as Pick<Decision, 'verdict'>) });
   }
   return [...latest.keys()].sort().flatMap((key) => latest.get(key) ?? []);
 }
@@ -71,4 +74,5 @@ export const detail = defineDetail<EngineState, Engine['params']>({
   kind: POLICY_ENGINE,
   head: () => ({ setting: 'decides each request', said: NO_NUMBER }),
   parts: { roles, risks },
+  period: (seen) => decided(seen).slice(-1).map(periodOf).at(0),
 });

@@ -1,10 +1,11 @@
 /** The detail view of a group that gossips: what its members believe of one of them, and who has told whom. */
-import { stateOf, US_PER_S, type Message, type SeenNode } from '../../../kernel/index';
+import { stateOf, US_PER_S, type SeenNode } from '../../../kernel/index';
 import type { Gossip } from '../../../patterns/gossip/index';
 import type { Circle, CircleTone } from '../../serving/details/circle';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/log';
 import { areConnected, isCutOff } from '../../serving/details/reach';
+import { sentOf } from '../../serving/details/sent';
 import { listed } from '../../serving/phrases';
 import { GOSSIP_MEMBER } from '../kinds';
 import { countdownOf } from './countdown';
@@ -21,12 +22,13 @@ const TONES = { alive: 'good', suspected: 'warns', dead: 'hurts' } as const;
 const beliefOf = (node: SeenNode, about: string) => stateOf(node, GOSSIP_MEMBER)?.list.get(about);
 const isStill = ({ up, pauses }: SeenNode): boolean => !up || pauses > 0;
 
-function heardIn({ recent }: Group): Heard[] {
-  return recent().flatMap(({ kind, subject, atUs }) => {
-    if (kind !== 'deliver') return [];
-    const { role, from, to, body } = subject as Message;
-    return role === 'note' && 'news' in Object(body) ? [{ from, to, gossip: body as Gossip, atUs }] : [];
-  });
+function heardIn(seen: Group): Heard[] {
+  const heard = sentOf(seen).flatMap(({ message: { role, from, to, body }, arrivedUs: atUs }) =>
+    role === 'note' && atUs !== undefined && 'news' in Object(body)
+      ? { from, to, gossip: body as Gossip, atUs }
+      : [],
+  );
+  return heard.sort((a, b) => a.atUs - b.atUs);
 }
 
 /** When a member went down or was cut off; −1 if it is neither. */
@@ -83,12 +85,11 @@ function tellings(
 }
 
 /** The requests of clients that members have lately passed to one of them, since it went down, and would again. */
-function requestsTo({ id, sinceUs }: SeenNode, { recent, named, nowUs, secondUs }: Group): Arrow[] {
-  return recent().flatMap(({ kind, subject, atUs }): Arrow[] => {
-    if (kind !== 'send' || atUs < Math.max(sinceUs, nowUs - SHOWN_SEC.request * secondUs)) return [];
-    const { type, from, to } = subject as Message;
-    if (type !== 'serve' || to !== id) return [];
-    const wouldAgain = named(from).some((one) => one.up && beliefOf(one, id)?.status !== 'dead');
+function requestsTo({ id, sinceUs }: SeenNode, seen: Group): Arrow[] {
+  const fromUs = Math.max(sinceUs, seen.nowUs - SHOWN_SEC.request * seen.secondUs);
+  return sentOf(seen).flatMap(({ message: { type, from, to, sentAtUs } }): Arrow[] => {
+    if (type !== 'serve' || to !== id || sentAtUs < fromUs) return [];
+    const wouldAgain = seen.named(from).some((one) => one.up && beliefOf(one, id)?.status !== 'dead');
     return wouldAgain ? [{ from, to, tone: 'fault' }] : [];
   });
 }

@@ -12,6 +12,7 @@ import { NO_NUMBER } from '../../serving/details/notes';
 import { areConnected, isCutOff } from '../../serving/details/reach';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import type { List, Slot, Slots } from '../../serving/details/slots';
+import type { LabelledValue } from '../../serving/details/widgets';
 import { counted, lasting } from '../../serving/phrases';
 import { GRAPHQL_SERVER } from '../kinds';
 import { nameOf, SELECTS, titleOf, type Source } from './blog';
@@ -94,7 +95,8 @@ function mixUp({ plan, error }: Run): List[] {
   ];
 }
 
-function levels({ state: { sampled: last }, params }: Server): Slots {
+function levels(seen: Server): Slots {
+  const [{ last }, { params }] = [lastOf(seen), seen];
   const slots = (last?.plan.rounds ?? []).map((statements, id): Slot => {
     const [{ rows, of }, count] = [WORDS[statements[0].source], statements.length];
     if (last && id >= roundsBegun(last).length) return { id, title: `${rows}: not queried`, state: 'absent' };
@@ -122,13 +124,13 @@ function levels({ state: { sampled: last }, params }: Server): Slots {
 }
 
 /** The server and its last page, for the cards of other nodes. */
-function lastOf({ world, asked }: Watched): { server?: SeenNode; last?: Run | null } {
+function lastOf({ world, followed }: Watched): { server?: SeenNode; last?: Run | null } {
   const server = world.nodes.find(({ kind }) => kind === GRAPHQL_SERVER);
   const state = server && stateOf(server, GRAPHQL_SERVER);
-  const runs = state && asked ? [...state.runs.values(), state.last] : [];
+  const runs = state && followed ? [...state.runs.values(), state.last] : [];
   return {
     server,
-    last: runs.find((run) => run?.isMain && run.message?.request === asked) ?? state?.sampled,
+    last: runs.find((run) => run?.isMain && run.message?.request === followed) ?? state?.sampled,
   };
 }
 
@@ -168,7 +170,10 @@ function line(seen: Watched): Lent {
     follows: last?.plan.text,
     period: periodOf(last),
     said: last
-      ? { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms/query' }
+      ? {
+          value: node.pauses > 0 ? '–' : Math.round(Number(node.params.serviceTimeMs) * node.slow),
+          says: 'ms/query',
+        }
       : NO_NUMBER,
     widgets: [
       {
@@ -250,15 +255,14 @@ function phone(seen: Watched): Lent {
   };
 }
 
+function queriesPerPage(run?: Run | null): LabelledValue {
+  if (!run || roundsBegun(run).length < run.plan.rounds.length) return NO_NUMBER;
+  return { value: run.plan.rounds.flat().length, says: 'queries per page' };
+}
+
 export const detail = defineDetail<ServerState, ServerParams>({
   kind: GRAPHQL_SERVER,
-  head: ({ state: { sampled: last } }) => ({
-    setting: 'a GraphQL server',
-    said:
-      last && roundsBegun(last).length === last.plan.rounds.length
-        ? { value: last.plan.rounds.flat().length, says: 'queries per page' }
-        : NO_NUMBER,
-  }),
+  head: (seen) => ({ setting: 'a GraphQL server', said: queriesPerPage(lastOf(seen).last) }),
   parts: { levels },
   follows: (seen) => lastOf(seen).last?.plan.text,
   period: (seen) => periodOf(lastOf(seen).last),

@@ -4,7 +4,7 @@ import { headerOf, jsonObjectOf } from '../../../patterns/edge/index';
 import { httpResponseIn } from '../../serving/http';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
-import { entriesOf } from '../../serving/details/own-entries';
+import { sentOf } from '../../serving/details/sent';
 import type { Envelope, Slot, Slots } from '../../serving/details/slots';
 import { API_SERVICE } from '../kinds';
 import { isFailure, statusWords } from '../status-words';
@@ -62,24 +62,25 @@ function envelopeOf({ body, attempt }: Message): Envelope | [] {
 }
 
 /** The last responses before the current half second. The first failure shows at once, as it does at its client. */
-function sampledEnvelopes({ node, recent, nowUs, secondUs }: Watched): Envelope[] {
+function sampledReplies(seen: Watched): Message[] {
+  const { node, nowUs, secondUs, followed } = seen;
   const untilUs = nowUs - (nowUs % (secondUs / STEPS_A_SECOND));
-  const replies = entriesOf(node, recent)
-    .flatMap(({ kind, subject }) => (kind === 'send' ? (subject as Message) : []))
-    .filter(({ role, sentAtUs }) => role === 'reply' && sentAtUs > untilUs - RECENT_SEC * secondUs);
+  const replies = sentOf(seen)
+    .flatMap(({ reply }) => reply?.message ?? [])
+    .filter(({ from, sentAtUs }) => from === node.id && sentAtUs > untilUs - RECENT_SEC * secondUs)
+    .sort((a, b) => a.sentAtUs - b.sentAtUs);
   const last = Math.max(
     replies.findLastIndex(({ sentAtUs }) => sentAtUs <= untilUs),
     replies.findIndex(({ body }) => isFailure(httpResponseIn(body))),
   );
   return replies
-    .slice(0, last + 1)
-    .slice(-SHOWN)
-    .flatMap(envelopeOf);
+    .slice(0, replies.findLastIndex(({ request }) => request === followed) + 1 || last + 1)
+    .slice(-SHOWN);
 }
 
 /** Recent responses, and what a monitor would make of their statuses. */
 function responses(seen: Watched<ApiParams>): Slots {
-  const envelopes = sampledEnvelopes(seen);
+  const envelopes = sampledReplies(seen).flatMap(envelopeOf);
   const isAlarmed = envelopes.some(({ outside }) => Number(outside.id) >= 500);
   const quiet = envelopes.length > 0 ? 'Monitor: “Healthy.”' : 'Monitor: “No traffic.”';
   const monitor: Slot = {
@@ -96,4 +97,8 @@ export const detail = defineDetail<ApiState, ApiParams>({
   kind: API_SERVICE,
   head: () => ({ setting: 'a monitor watches its responses', said: NO_NUMBER }),
   parts: { responses },
+  period: (seen) =>
+    sampledReplies(seen)
+      .map(({ sentAtUs }) => ({ fromUs: sentAtUs, untilUs: sentAtUs }))
+      .at(-1),
 });

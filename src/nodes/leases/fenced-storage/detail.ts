@@ -236,5 +236,9 @@ export const detail = defineDetail<FencedStorageState, Storage['params']>({
   head,
   lasting: { writes },
   follows,
+  period: (seen) =>
+    writesOf(seen)
+      .map(({ atUs }) => ({ fromUs: atUs, untilUs: atUs }))
+      .at(-1),
   arrows,
 });

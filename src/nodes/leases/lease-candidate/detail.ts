@@ -1,10 +1,10 @@
 /** The detail view of a candidate: when it believes that it leads, and since when its renewals get no answer. */
-import { stateOf, US_PER_MS, type Message } from '../../../kernel/index';
+import { stateOf, US_PER_MS } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Lease, LeaseNote } from '../../serving/details/lease';
 import { NO_NUMBER } from '../../serving/details/log';
-import { entriesOf } from '../../serving/details/own-entries';
+import { sentOf } from '../../serving/details/sent';
 import { grouped, lasting } from '../../serving/phrases';
 import { LEASE_CANDIDATE } from '../kinds';
 import { beliefsOf, forEach, leaseOf } from '../timeline';
@@ -15,14 +15,15 @@ type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number; locks: 
 const STALE = ['“I am still the leader”', '“Still leader”', '“Leader”'];
 
 /** The time since its first renewal that has got no grant, once that is overdue. */
-function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | undefined {
-  let fromUs = Infinity;
-  for (const { kind, subject, atUs } of entriesOf(node, recent)) {
-    if (kind !== 'send' && kind !== 'deliver') continue;
-    const { type, status } = subject as Message;
-    if (kind === 'send' && type === 'renew') fromUs = Math.min(fromUs, atUs);
-    else if (status === 'completed' && (type === 'renew' || type === 'acquire')) fromUs = Infinity;
-  }
+function silenceOf(seen: Candidate): LeaseNote | undefined {
+  const { node, params, nowUs } = seen;
+  const own = sentOf(seen).filter(
+    ({ message: { from, type } }) => from === node.id && (type === 'renew' || type === 'acquire'),
+  );
+  const since = own.slice(
+    own.findLastIndex(({ reply }) => reply?.message.status === 'completed' && !reply.fate) + 1,
+  );
+  const fromUs = since.find(({ message }) => message.type === 'renew')?.message.sentAtUs ?? Infinity;
   if (fromUs + params.lockTimeoutMs * US_PER_MS > nowUs) return undefined;
   const says = ['it cannot renew its lease', 'cannot renew'];
   return { fromUs, untilUs: nowUs, says, is: 'fault' };

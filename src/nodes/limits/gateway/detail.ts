@@ -1,10 +1,11 @@
 /** The detail view of gateways: the limiters by which they decide, and what becomes of the requests of each sender. */
-import { stateOf, US_PER_S } from '../../../kernel/index';
+import { stateOf } from '../../../kernel/index';
 import { defineDetail, type Lent, type Seen, type Watched } from '../../serving/details/contract';
 import type { GateLane } from '../../serving/details/gates';
 import type { CardDetail, Widget } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
-import { sentOf } from '../../serving/details/sent';
+import { areConnected } from '../../serving/details/reach';
+import { sentInWindow } from '../../serving/details/sent';
 import { COUNTER_STORE, GATEWAY } from '../kinds';
 import { limiterWidget, missingLimiters, storedLimiters } from '../limiter-widget';
 import { arrows, HEAVY } from './arrows';
@@ -25,11 +26,11 @@ function isStoreSilent({ count, params, secondUs }: Gateways): boolean {
 
 /** Its own limiters, or those in the store. */
 function buckets(seen: Gateways): Widget {
-  const { params, state, named, rate } = seen;
+  const { params, state, named, rate, members, world } = seen;
   if (!params.limiter) return missingLimiters('rate limit');
   const isRefusing = rate('refused') > 0;
   if (countsAlone(params)) return limiterWidget(state.limiters, seen, isRefusing);
-  const store = named(params.store).find(({ up }) => up);
+  const store = named(params.store).find((one) => members.some(({ id }) => areConnected(world, id, one.id)));
   const rules = store && stateOf(store, COUNTER_STORE)?.rules;
   if (!rules || isStoreSilent(seen))
     return missingLimiters(`response from ${params.store}: failing ${params.storeDown}`);
@@ -42,14 +43,13 @@ function head({ params, node, members }: Gateways): Omit<CardDetail, 'widgets'> 
   return { setting: countsAlone(params) ? local : `share state in ${params.store}`, said: NO_NUMBER };
 }
 
-/** The limit for everyone as a gate, with the requests of the last second that pass it and those that it holds back. */
+/** The limit for everyone as a gate, with the requests that pass it and those that it holds back. */
 function gate(seen: Watched): Lent {
-  const { node, count, nowUs } = seen;
+  const { node, rate, windowSec } = seen;
   const { limiter, limiterLimit, to } = node.params;
-  const [passed, held] = ['letIn', 'refused'].map((metric) => Math.round(count(metric, US_PER_S)));
-  const retries = sentOf(seen).filter(
-    ({ message }) => message.to === node.id && message.attempt > 1 && message.sentAtUs > nowUs - US_PER_S,
-  ).length;
+  const [passed, held] = ['letIn', 'refused'].map((metric) => Math.round(rate(metric)));
+  const again = sentInWindow(seen)?.filter(({ message }) => message.to === node.id && message.attempt > 1);
+  const retries = Math.round((again?.length ?? 0) / windowSec);
   const lanes: GateLane[] = [{ who: `${passed}/s`, perSec: 4 * passed, passed: 1, ends: ['allowed', 'in'] }];
   if (held > 0) lanes.push({ who: `${held}/s`, perSec: 4 * held, passed: 0, ends: ['limited', 'held'] });
   const name = limiter ? `limit: ${Number(limiterLimit)}/s` : 'no limit';

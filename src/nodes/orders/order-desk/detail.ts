@@ -56,7 +56,7 @@ function direct(seen: Watched): CardDetail {
   const level = Math.min(all, sumOf(FAILURES));
   const lost: Vessel = {
     is: 'vessel',
-    name: level < all ? 'failed here' : 'orders failed',
+    name: level < all ? 'failed here so far' : 'failed so far',
     ...(level < all && { note: remark('hurts', `${all - level} more failed without its response`) }),
     holds: 'items',
     level,

@@ -3,7 +3,15 @@ import { US_PER_S } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { answerOf, hasFailed, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import {
+  answerOf,
+  followedAmong,
+  hasFailed,
+  sentOf,
+  steadyUs,
+  tripOf,
+  type Sent,
+} from '../../serving/details/sent';
 import { SERVICE } from '../../serving/kinds';
 import type { OrderVerdict } from '../../serving/messages';
 import { STATUS_CLIENT } from '../kinds';
@@ -40,15 +48,16 @@ function orderOf(seen: Clients): Sent | undefined {
     ({ message }) => message.from === seen.node.id && message.type === 'write',
   );
   const fromUs = chosenUs(seen);
-  return orders.find(({ message }) => message.sentAtUs >= fromUs) ?? orders.at(-1);
+  return (
+    followedAmong(seen, orders) ?? orders.find(({ message }) => message.sentAtUs >= fromUs) ?? orders.at(-1)
+  );
 }
 
 /** What the customer has been told, the oldest first. */
 function newsOf(seen: Clients, order: Sent): News[] {
-  const { message } = order;
-  const atUs = order.reply?.arrivedUs ?? message.deadlineUs;
+  const { message, endedUs: atUs } = order;
+  if (atUs === undefined) return [];
   if (hasFailed(order)) return [{ is: answerOf(order) ? 'failed' : 'timed out', atUs }];
-  if (!answerOf(order)) return [];
   const answer = answerOf(order)?.body as OrderMessages['write']['answer'] | null;
   if (!answer?.accepted) return [{ is: answer?.declinedBy ? 'declined' : 'done', atUs }];
   const ends = sentOf(seen).flatMap((check): News[] => {
@@ -56,7 +65,7 @@ function newsOf(seen: Clients, order: Sent): News[] {
     if (type !== 'status' || (body as { order: number }).order !== message.request) return [];
     const status = answerOf(check)?.body as OrderStatus | null | undefined;
     if (status?.is !== 'ended') return [];
-    return [{ is: status.declinedBy ? 'declined' : 'done', atUs: check.reply?.arrivedUs ?? atUs }];
+    return [{ is: status.declinedBy ? 'declined' : 'done', atUs: check.endedUs ?? atUs }];
   });
   return [{ is: 'accepted', atUs }, ...ends.slice(0, 1)];
 }

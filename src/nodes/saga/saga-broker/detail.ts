@@ -3,6 +3,7 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
 import { eventsSeen } from '../events-seen';
 import { SAGA_BROKER } from '../kinds';
+import { isChoreographed, orderSeen, periodOf } from '../order-seen';
 
 const LOOKS = {
   broker: { state: 'tentative', end: 'queued' },
@@ -21,4 +22,5 @@ export const detail = defineDetail({
   kind: SAGA_BROKER,
   head: () => ({ said: NO_NUMBER }),
   lasting: { events },
+  period: (seen) => (isChoreographed(seen) ? periodOf(orderSeen(seen)) : undefined),
 });

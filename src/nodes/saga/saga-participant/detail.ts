@@ -6,7 +6,7 @@ import { NO_NUMBER, type LogRows, type LogStep } from '../../serving/details/log
 import { participantOf } from '../choreographed-orders';
 import { eventsSeen, WORDS, type OrderEventSeen } from '../events-seen';
 import { SAGA_PARTICIPANT } from '../kinds';
-import { holdingAt, isChoreographed, orderSeen, periodOf, type SeenOrder } from '../order-seen';
+import { holdingAt, orderSeen, periodOf, type SeenOrder } from '../order-seen';
 
 function cellsOf(order: SeenOrder, { node, params: { role } }: Watched<{ role: string }>): LogStep[] {
   const { saga, price, isAbandoned } = order;
@@ -74,5 +74,5 @@ export const detail = defineDetail({
   head: () => ({ said: NO_NUMBER }),
   lasting: { holding },
   arrows,
-  period: (seen) => (isChoreographed(seen) ? periodOf(orderSeen(seen)) : undefined),
+  period: (seen) => periodOf(orderSeen(seen)),
 });

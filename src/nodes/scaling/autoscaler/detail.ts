@@ -20,8 +20,8 @@ type Scaler = Seen<ScalerState, ScalerContext['params']>;
 /** From this share on, workers count as used up. */
 const FULL = 0.85;
 
-/** Clients are judged by so many real seconds. They notice this share of refusals, and answers that take so long. */
-const [LATELY_SEC, MANY, SLOW_MS] = [2.5, 0.05, 1000];
+/** Clients notice this share of refusals, and answers that take so long. */
+const [MANY, SLOW_MS] = [0.05, 1000];
 
 /** So long a wait before a removal switches scaling down off. */
 const PAUSED_MS = 600_000;
@@ -151,10 +151,8 @@ function servers(seen: Watched): Lent {
 
 /** What the clients of the group get. Their arrows pass the balancer. */
 function users(seen: Watched): Lent {
-  const { node, world, count, mean, secondUs } = seen;
-  const [refused, answered] = ['rejected', 'completed'].map((how) =>
-    count(`requests.${how}`, LATELY_SEC * secondUs),
-  );
+  const { node, world, count, mean } = seen;
+  const [refused, answered] = [count('requests.rejected'), count('requests.completed')];
   const ms = mean('responseTimeMs') || 0;
   const isRefused = refused / (refused + answered) >= MANY;
   const served =

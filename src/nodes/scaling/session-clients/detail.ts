@@ -42,6 +42,7 @@ function screen(seen: Clients): Screen {
 export const detail = defineDetail<unknown, Clients['params']>({
   kind: 'session-clients',
   lasting: { screen },
+  period: (seen) => followedVisits(seen, seen.params.to).at(-1),
   follows: (seen) =>
     followedVisits(seen, seen.params.to)
       .map(({ client }) => `user ${client}`)

@@ -8,6 +8,7 @@ import { areConnected } from '../../serving/details/reach';
 import { seatsOf, type Seats } from '../../serving/details/seats';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { lasting } from '../../serving/phrases';
 import { waitingCount } from '../../serving/station';
 import { followedVisits, LATELY_SEC, visitsOf } from '../visits';
 import type { ServerContext, SessionServerState } from './index';
@@ -121,7 +122,12 @@ function loginsLabel(seen: Server): LabelledValue {
   const { came, left } = movedOf(seen);
   if (showsQueue(seen))
     return { value: waitingCount(seen.state.station), says: 'calls queued', stress: 'warns' };
-  if (came.length > 0) return { value: came.length, says: 'new logins here', stress: 'hurts' };
+  if (came.length > 0)
+    return {
+      value: came.length,
+      says: `new logins in ${lasting(LATELY_SEC * seen.secondUs)}`,
+      stress: 'hurts',
+    };
   if (left.length > 0) return { value: left.length, says: 'left behind', stress: 'warns' };
   return { value: seen.state.sessions.size, says: 'local sessions' };
 }

@@ -1,22 +1,42 @@
 /** Head sampling in a service: the traces that it sends on, and the errors for which it has made none. */
+import { kindName, stateOf } from '../../../kernel/index';
+import type { Span } from '../../../patterns/telemetry/spans';
 import type { Arrow } from '../details/arrows';
 import type { Seen, Watched } from '../details/contract';
 import { hasFaultyLink, remark } from '../details/notes';
+import { sentOf } from '../details/sent';
 import { MOST_ITEMS, type Vessel } from '../details/vessel';
 import type { ServiceState } from './state';
 import type { ServiceContext } from './context';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
-/** Errors and traces are counted over so many real seconds. */
-export const RECENT_SEC = 10;
+const COLLECTOR = kindName<{ undecided: Map<string, Span[]> }>('collector');
+const ERRORS = ['failed', 'rejected', 'timedOut'];
+
+export const isFailedRoot = ({ parentId, error }: Span): boolean => parentId === '' && error !== '';
 
 export function samplingWords({ params }: Service): string {
   return params.sampleRatio < 1 ? 'head sampling' : 'traces all';
 }
 
-/** Errors without a trace. */
-export function untracedPile(level: number): Vessel {
+/** The errors that clients were sent so far, without those whose trace the collector has, holds or is about to get. */
+export function untracedPile(seen: Watched, collector: string): Vessel {
+  const { nodes } = seen.world;
+  const total = (metric: string): number => Math.round(seen.count(metric, seen.nowUs));
+  const errors = nodes
+    .filter(({ id, params }) => params.exportsTo === collector && nodes.some((one) => one.params.to === id))
+    .flatMap(({ id }) => ERRORS.map((how) => total(`${id}.requests.${how}`)))
+    .reduce((sum, count) => sum + count, 0);
+  const pending = [
+    ...seen
+      .named(collector)
+      .flatMap((one) => [...(stateOf(one, COLLECTOR)?.undecided.values() ?? [])].flat()),
+    ...sentOf(seen).flatMap(({ message: { type, body }, fate }) =>
+      type === 'span' && fate === 'on-its-way' ? (body as Span) : [],
+    ),
+  ];
+  const level = Math.max(0, errors - total(`${collector}.errorsKept`) - pending.filter(isFailedRoot).length);
   return {
     is: 'vessel',
     name: 'errors without a trace',
@@ -24,18 +44,14 @@ export function untracedPile(level: number): Vessel {
     level,
     limit: null,
     isDamage: true,
+    note: remark('calm', 'since the start'),
     items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
   };
 }
 
 /** It is shown only on request. */
-export function sampling({ params, shows, count, secondUs }: Service): Vessel | null {
-  if (!shows.includes('sampling')) return null;
-  const words = params.sampleRatio < 1 ? 'it picks traces at the start' : 'it traces every request';
-  return {
-    ...untracedPile(Math.round(count('untracedErrors', RECENT_SEC * secondUs))),
-    note: remark('calm', words),
-  };
+export function sampling(seen: Service): Vessel | null {
+  return seen.shows.includes('sampling') ? untracedPile(seen, seen.params.exportsTo) : null;
 }
 
 /** The shares of the requests whose traces go to the collector, and do not. */

@@ -8,7 +8,7 @@ import type { CrowdPart } from '../../serving/details/crowd';
 import { NO_NUMBER } from '../../serving/details/log';
 import { isCutOff } from '../../serving/details/reach';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { answerOf, followedAmong, hasFailed, sentOf } from '../../serving/details/sent';
+import { hasFailed, latestRequest, periodOf } from '../../serving/details/sent';
 import type { Slot } from '../../serving/details/slots';
 import type { Widget } from '../../serving/details/widgets';
 import { counted } from '../../serving/phrases';
@@ -121,7 +121,7 @@ function shownOf(seen: Feeds, { state }: CrowdPart): Pick<Screen, 'items' | 'ver
   if (state === 'waits')
     return {
       items: [feed, { form: 'row', text: 'Posts of nova?', small: 'pulled: nothing new', state: 'waits' }],
-      verdict: { text: 'A read needs two fetches.', stress: 'warns' },
+      verdict: isOld ? stale : { text: 'A read needs two fetches.', stress: 'warns' },
     };
   const photo = { form: 'photo', text: isFetched(seen) ? 'nova, pulled' : 'nova' } as const;
   return { items: [feed, photo], verdict: isOld ? stale : { text: 'I see her photo.', stress: 'calm' } };
@@ -186,16 +186,14 @@ function phone(readers: Watched): Lent {
   const [parts, from, to] = [partsOf(seen), readers.node.id, seen.node.id];
   const screen = { is: 'screen', title: 'My feed', of: '', who: 'a follower of nova' } as const;
   const asked: Arrow = { from, to, text: 'get feed|get', look: 'asks' };
-  const read =
-    followedAmong(
-      seen,
-      sentOf(seen).filter(({ message }) => message.from === from),
-    ) ?? sentOf(seen).findLast((one) => one.message.from === from && (answerOf(one) ?? hasFailed(one)));
+  const read = latestRequest(seen, ({ message, outcome }) => message.from === from && outcome !== undefined);
+  const period = read && periodOf(read);
   if (!parts || (read && hasFailed(read))) {
     const items = [{ form: 'hole', text: 'The feed did not load' }] as const;
     return {
       widgets: [{ ...screen, items, verdict: { text: 'Gets an error.', stress: 'hurts' } }],
       arrows: [asked],
+      period,
     };
   }
   const last = lastOf(parts);
@@ -210,6 +208,7 @@ function phone(readers: Watched): Lent {
   return {
     widgets: [{ ...screen, ...shown }],
     follows: 'the last follower of nova',
+    period,
     arrows: seen.node.up ? [asked, answer, ...wayOf(seen, last), ...queryArrows(seen)] : [],
   };
 }

@@ -1,11 +1,11 @@
 /** The detail view of a fan-out: a sample of its requests, each with the time that its parts took. */
-import { policyName, policyStateOf } from '../../../kernel/index';
+import { policyName, policyStateOf, stateOf, type Message } from '../../../kernel/index';
 import type { Copy } from '../../../patterns/tail-tolerance/index';
-import type { Bar } from '../../serving/details/attempts';
-import { defineDetail, type Seen } from '../../serving/details/contract';
+import { barOf, type Bar } from '../../serving/details/attempts';
+import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
-import { sentOf } from '../../serving/details/sent';
-import { sampledRequests, triesOf, type Defence, type Parts, type Try } from '../../serving/details/tries';
+import { sentOf, tripOf } from '../../serving/details/sent';
+import { sampledRequests, type Defence, type Parts, type Try } from '../../serving/details/tries';
 import { counted } from '../../serving/phrases';
 import type { HedgePolicyState } from '../../serving/policies/hedge/index';
 import { FAN_OUT } from '../kinds';
@@ -13,7 +13,7 @@ import type { PartRequest } from '../messages';
 import type { FanOutContext } from './index';
 import type { FanOutState } from './state';
 
-type FanOut = Seen<FanOutState, FanOutContext['params']>;
+type FanOut = Watched<FanOutContext['params']>;
 type Row = Parts['rows'][number];
 
 const HEDGE = policyName<HedgePolicyState>('hedge');
@@ -91,10 +91,7 @@ function withTies(row: Row, tries: readonly Try[], seen: FanOut): Row {
 }
 
 /** A successful response can lack shards. Their calls are cancelled when the response is sent. */
-function withMissingShards(row: Row, tries: readonly Try[], seen: FanOut): Row {
-  const response = sentOf(seen).find(
-    ({ message }) => message.to === seen.node.id && message.request === row.request,
-  )?.reply?.message;
+function withMissingShards(row: Row, tries: readonly Try[], response?: Message): Row {
   if (response?.status !== 'degraded') return row;
   const untilUs = response.sentAtUs;
   const isInTime = (bar: Bar): boolean => bar.end === 'answer' && (bar.untilUs ?? Infinity) <= untilUs;
@@ -134,7 +131,7 @@ function defenceOf({
 
 function requests(seen: FanOut): Parts {
   const { node, secondUs, nowUs } = seen;
-  const [holders = []] = seen.state.holders;
+  const [holders = []] = stateOf(node, FAN_OUT)?.holders ?? [];
   const sample = sampledRequests(
     seen,
     ({ from }) => from === node.id,
@@ -143,19 +140,21 @@ function requests(seen: FanOut): Parts {
     2 * secondUs,
     seen.troubleUs ?? 0,
   );
-  const users = triesOf(
-    seen,
-    ({ to, request }) => to === node.id && sample.some(([{ message }]) => message.request === request),
-  );
-  const rows = sample.flatMap((tries) => {
-    const user = users.find(({ message }) => message.request === tries[0].message.request);
-    return user ? withMissingShards(withTies(rowOf(tries, user.bar, nowUs), tries, seen), tries, seen) : [];
+  const users = sample.map(([first]) => tripOf(seen, first).find(({ message }) => message.to === node.id));
+  const rows = sample.flatMap((tries, i) => {
+    const user = users[i];
+    if (!user) return [];
+    return withMissingShards(
+      withTies(rowOf(tries, barOf(user), nowUs), tries, seen),
+      tries,
+      user.reply?.message,
+    );
   });
   const { deadlineUs = 0, sentAtUs = 0 } = users.at(-1)?.message ?? {};
   const limitUs =
     deadlineUs > 0 && deadlineUs - sentAtUs < SPAN_SEC * secondUs ? deadlineUs - sentAtUs : undefined;
   const spanUs = limitUs === undefined ? SPAN_SEC * secondUs : 1.1 * limitUs;
-  const old = rows.filter(({ fromUs }) => fromUs <= nowUs - spanUs);
+  const old = rows.filter(({ fromUs, request }) => fromUs <= nowUs - spanUs || request === seen.followed);
   return {
     is: 'attempts',
     form: 'parts',
@@ -179,4 +178,5 @@ export const detail = defineDetail<FanOutState, FanOutContext['params']>({
     said: NO_NUMBER,
   }),
   parts: { requests },
+  period: (seen) => requests(seen).rows.at(-1),
 });

@@ -3,6 +3,7 @@ import type { SeenNode, SeenWorld } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { isCutOff } from '../../serving/details/reach';
+import { sentOf } from '../../serving/details/sent';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { LEAF } from '../kinds';
 import type { PartRequest } from '../messages';
@@ -19,11 +20,11 @@ function slotOf(node: SeenNode, copies: readonly string[], world: SeenWorld): Sl
   return slow > 1 ? { ...place, state: 'off', note: [`slow ×${slow}`, 'slow'] } : { ...place, state: 'held' };
 }
 
-function servers({ members, world, recent, nowUs, secondUs }: Watched): Slots {
-  const copies = recent().flatMap(({ kind, subject, atUs }) => {
-    if (kind !== 'send' || atUs <= nowUs - RECENT_SEC * secondUs) return [];
-    const { role, attempt, to, body } = subject as PartRequest;
-    return role === 'request' && attempt > 1 && !body?.tied ? to : [];
+function servers(seen: Watched): Slots {
+  const { members, world, nowUs, secondUs } = seen;
+  const copies = sentOf(seen).flatMap(({ message }) => {
+    const { attempt, to, body, sentAtUs } = message as PartRequest;
+    return attempt > 1 && !body?.tied && sentAtUs > nowUs - RECENT_SEC * secondUs ? to : [];
   });
   return { is: 'slots', slots: members.map((member) => slotOf(member, copies, world)), more: 0 };
 }

@@ -55,13 +55,13 @@ export function logs(seen: Watched): Lent {
   const untilUs = excerptEndUs(seen);
   const [all, followed] = [linesOf(seen.node, -Infinity, untilUs), followedTrace(seen, untilUs)];
   const end = all.findLastIndex(({ traceId }) => traceId === followed) + 1 || all.length;
-  const rows = all
-    .slice(0, end)
-    .slice(-LINES)
-    .map((line) => rowOf(line, followed));
+  const lines = all.slice(0, end).slice(-LINES);
+  const rows = lines.map((line) => rowOf(line, followed));
+  const lastUs = lines.map(({ timeUs }) => trueTimeUs(seen.node, timeUs)).at(-1);
   return {
     setting: seen.node.params.logs ? 'a line per request; one trace id is marked' : 'logging is off',
     said: NO_NUMBER,
+    period: lastUs === undefined ? undefined : { fromUs: lastUs, untilUs: lastUs },
     widgets: seen.node.up
       ? [{ is: 'gates', gates: [], lanes: [], table: { title: 'An excerpt', rows } }]
       : [],

@@ -1,13 +1,12 @@
 /** The detail view of a collector: the traces that it holds until they end, one trace, and those that it has stored. */
-import { US_PER_MS } from '../../../kernel/index';
+import { stateOf, US_PER_MS } from '../../../kernel/index';
 import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
-import { defineDetail, type Seen } from '../../serving/details/contract';
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { Item, Strip } from '../../serving/details/widgets';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
-import { ago } from '../../serving/details/slots';
 import type { Parts } from '../../serving/details/tries';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
-import { RECENT_SEC, untracedPile } from '../../serving/service/detail-sampling';
+import { isFailedRoot, untracedPile } from '../../serving/service/detail-sampling';
 import { COLLECTOR } from '../kinds';
 import { logs } from './detail-logs';
 import type { CollectorContext } from './index';
@@ -17,6 +16,8 @@ type Collector = Seen<CollectorState, CollectorContext['params']>;
 
 /** The trace in sight changes after this time. */
 const STEP_SEC = 2;
+/** A failed request is preferred for so many real seconds. */
+const RECENT_SEC = 10;
 /** More traces in memory are shown as a cost. */
 const MANY = 80;
 
@@ -40,11 +41,9 @@ function held({ state, params }: Collector): Vessel[] {
   return [{ ...pile, note }];
 }
 
-function untracedCount({ node, world, count, secondUs }: Collector): number {
+function hasUntracedErrors({ node, world, count, secondUs }: Watched): boolean {
   const counting = world.nodes.filter(({ id, params }) => id === node.id || params.exportsTo === node.id);
-  return Math.round(
-    counting.reduce((sum, { id }) => sum + count(`${id}.untracedErrors`, RECENT_SEC * secondUs), 0),
-  );
+  return counting.some(({ id }) => count(`${id}.untracedErrors`, RECENT_SEC * secondUs) > 0);
 }
 
 function rowOf(spans: readonly Span[], root: Span): Parts['rows'][number] {
@@ -68,48 +67,44 @@ function rowOf(spans: readonly Span[], root: Span): Parts['rows'][number] {
   return { request: root.request, fromUs: root.fromUs, untilUs: root.toUs, hasFailed, lanes: marked, notes };
 }
 
-/** A failed request comes first, and most of all one without a trace. */
-function trace(seen: Collector): Parts {
-  const { state, params, nowUs, secondUs } = seen;
-  const form = { is: 'attempts', form: 'parts', spanUs: params.slowMs * US_PER_MS, rows: [] } as const;
-  if (untracedCount(seen) > 0)
-    return { ...form, missing: 'This request failed. It has no trace that could tell why.' };
-  const stepUs = STEP_SEC * secondUs;
-  const untilUs = Math.floor(nowUs / stepUs) * stepUs - (params.samplesTail ? params.waitMs * US_PER_MS : 0);
-  const whole = [...state.kept.values()].slice(-MOST_ITEMS).flatMap(({ spans }) => {
+/** The followed request comes first, and then a failed one: most of all one without a trace, which gives null. */
+function shownTrace(seen: Watched<Collector['params']>): Parts['rows'][number] | null | undefined {
+  const { node, params, nowUs, secondUs, followed } = seen;
+  const kept = [...(stateOf(node, COLLECTOR)?.kept.values() ?? [])];
+  const whole = kept.slice(-MOST_ITEMS).flatMap(({ spans }) => {
     const root = spans.find(({ parentId }) => parentId === '');
     return root ? { spans, root } : [];
   });
+  const own = whole.find(({ root }) => root.request === followed);
+  if (!own && hasUntracedErrors(seen)) return null;
+  const stepUs = STEP_SEC * secondUs;
+  const untilUs = Math.floor(nowUs / stepUs) * stepUs - (params.samplesTail ? params.waitMs * US_PER_MS : 0);
   const failed = whole.filter(({ root }) => root.error !== '' && root.toUs > nowUs - RECENT_SEC * secondUs);
   const isDue = ({ root }: { root: Span }): boolean => root.toUs <= untilUs;
-  const shown = failed.findLast(isDue) ?? failed.at(0) ?? whole.findLast(isDue);
-  if (!shown) return form;
-  const stepOfScaleUs = 100 * US_PER_MS;
-  const spanUs =
-    Math.max(1, Math.ceil((shown.root.toUs - shown.root.fromUs) / stepOfScaleUs)) * stepOfScaleUs;
-  const [row, ageUs] = [rowOf(shown.spans, shown.root), nowUs - shown.root.toUs];
-  const isOld = row.hasFailed
-    ? ageUs > RECENT_SEC * secondUs
-    : shown.root.toUs < (seen.troubleUs ?? 0) || shown.root.toUs < untilUs - stepUs;
-  const notes = isOld ? [`an old trace, from ${ago(ageUs)}`, ago(ageUs)] : row.notes;
-  return { ...form, spanUs, rows: [{ ...row, notes }] };
+  const shown = own ?? failed.findLast(isDue) ?? failed.at(0) ?? whole.findLast(isDue);
+  return shown && rowOf(shown.spans, shown.root);
 }
 
-/** What it has stored of late: the errors while there are some, and else all traces. */
+function trace(seen: Collector): Parts {
+  const row = shownTrace(seen);
+  const form = { is: 'attempts', form: 'parts', spanUs: seen.params.slowMs * US_PER_MS, rows: [] } as const;
+  if (row === null) return { ...form, missing: 'This request failed. It has no trace that could tell why.' };
+  if (!row) return form;
+  const [stepUs, tookUs] = [100 * US_PER_MS, (row.untilUs ?? row.fromUs) - row.fromUs];
+  return { ...form, spanUs: Math.max(1, Math.ceil(tookUs / stepUs)) * stepUs, rows: [row] };
+}
+
+/** What it has stored so far: the errors while there are some, and else all traces. */
 function stored(seen: Collector): Vessel {
-  const recent = (metric: string): number => Math.round(seen.count(metric, RECENT_SEC * seen.secondUs));
-  if (recent('untracedErrors') > 0) return untracedPile(recent('untracedErrors'));
-  const hasErrors = recent('errorsKept') + untracedCount(seen) > 0;
-  const [name, metric] = hasErrors
-    ? [`${recent('errorsKept') === 1 ? 'error' : 'errors'} with a trace`, 'errorsKept']
-    : ['traces stored', 'kept'];
-  const undecided = [...seen.state.undecided.values()].filter((spans) =>
-    spans.some(({ parentId, error }) => parentId === '' && error !== ''),
-  ).length;
-  const soFar = undecided > 0 ? `${undecided} more in memory` : 'kept so far';
+  const isRecent = (metric: string): boolean => seen.count(metric, RECENT_SEC * seen.secondUs) > 0;
+  if (isRecent('untracedErrors')) return untracedPile(seen, seen.node.id);
+  const hasErrors = isRecent('errorsKept') || hasUntracedErrors(seen);
+  const level = Math.round(seen.count(hasErrors ? 'errorsKept' : 'kept', seen.nowUs));
+  const name = hasErrors ? `${level === 1 ? 'error' : 'errors'} with a trace` : 'traces stored';
+  const undecided = [...seen.state.undecided.values()].flat().filter(isFailedRoot).length;
   return {
-    ...pileOf(name, recent(metric), (id) => ({ id, text: '', look: 'asks' })),
-    note: remark('calm', hasErrors && seen.params.samplesTail ? soFar : `in the last ${RECENT_SEC} s`),
+    ...pileOf(name, level, (id) => ({ id, text: '', look: 'asks' })),
+    note: remark('calm', hasErrors && undecided > 0 ? `${undecided} more in memory` : 'since the start'),
   };
 }
 
@@ -134,5 +129,6 @@ export const detail = defineDetail<CollectorState, CollectorContext['params']>({
     strip: stripOf(seen),
   }),
   parts: { traces: (seen) => [...held(seen), trace(seen), stored(seen)] },
+  period: (seen) => shownTrace(seen) ?? undefined,
   lends: { logs },
 });

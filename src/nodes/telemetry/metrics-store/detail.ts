@@ -6,7 +6,7 @@ import type { CardDetail } from '../../serving/details/widgets';
 import { grouped, lasting } from '../../serving/phrases';
 import { METRICS_STORE } from '../kinds';
 import { recentOf, type StoreParams, type StoreState } from './state';
-import { alertWords } from './summary';
+import { alertWords, burnText } from './summary';
 
 type Store = Seen<StoreState, StoreParams>;
 
@@ -27,13 +27,9 @@ function counters({ state, params }: Store): Gates {
 }
 
 function head({ state, params }: Store): Omit<CardDetail, 'widgets'> {
-  const [alert, { long }] = [alertWords(state, params), state.burn];
+  const alert = alertWords(state, params);
   return {
-    said: {
-      value: Number.isNaN(long) ? '–' : long.toFixed(1),
-      says: 'burn rate',
-      stress: state.isBurning ? 'hurts' : 'calm',
-    },
+    said: { value: burnText(state, 'long'), says: 'burn rate', stress: state.isBurning ? 'hurts' : 'calm' },
     strip:
       alert === null
         ? {

@@ -16,6 +16,12 @@ import {
 
 const PERCENTILES = [50, 90, 99];
 
+/** A dash without requests, and while the services of the SLO do not respond to scrapes. */
+export function burnText({ burn, slo, targets }: StoreState, window: 'long' | 'short'): string {
+  const isKnown = slo.some((id) => targets.get(id)?.silentSinceUs === Infinity);
+  return isKnown && !Number.isNaN(burn[window]) ? burn[window].toFixed(1) : '–';
+}
+
 export function summary(state: StoreState): NodeSummary {
   const answering = [...state.targets.values()].filter(
     ({ silentSinceUs }) => silentSinceUs === Infinity,
@@ -33,8 +39,8 @@ export function summary(state: StoreState): NodeSummary {
       ? { text: state.isBurning ? 'alert · errors' : 'alert · no data', tone: 'bad' }
       : quiet,
     meters: [
-      { label: 'burn rate', text: { metric: 'burnRate', stat: 'last' }, unit: '×' },
-      { label: 'in the short window', text: { metric: 'shortBurnRate', stat: 'last' }, unit: '×' },
+      { label: 'burn rate', text: burnText(state, 'long'), unit: '×' },
+      { label: 'in the short window', text: burnText(state, 'short'), unit: '×' },
     ],
   };
 }

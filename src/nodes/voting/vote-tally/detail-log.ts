@@ -3,10 +3,10 @@ import { diskOf } from '../../../kernel/index';
 import { OPTIONS, partitionFor } from '../../../patterns/tally/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Arrow } from '../../serving/details/arrows';
-import type { Lent, Watched } from '../../serving/details/contract';
+import type { Lent, Period, Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogRow } from '../../serving/details/log';
 import { areConnected } from '../../serving/details/reach';
-import { answerOf, sentOf } from '../../serving/details/sent';
+import { answerOf, periodOf, sentOf } from '../../serving/details/sent';
 import { counted, listed } from '../../serving/phrases';
 import { VOTE_INTAKE, VOTE_TALLY } from '../kinds';
 
@@ -15,7 +15,7 @@ const NEWEST = 6;
 const COLOURS = [4, 3, 2, 1];
 
 /** The votes that the log has acknowledged. They change twice a second, so that they can be read. */
-function votesIn(seen: Watched, intake: string): { voter: number; option: number }[] {
+function votesIn(seen: Watched, intake: string): { voter: number; option: number; period: Period }[] {
   const stepUs = seen.secondUs / 2;
   const untilUs = Math.floor(seen.nowUs / stepUs) * stepUs;
   return sentOf(seen).flatMap((sent) => {
@@ -23,7 +23,7 @@ function votesIn(seen: Watched, intake: string): { voter: number; option: number
     const isTaken = (answer?.body as { isLate?: boolean } | null | undefined)?.isLate === false;
     if (!answer || !isTaken || answer.sentAtUs > untilUs) return [];
     const { client = 0, key = 0 } = clientFields(sent.message);
-    return { voter: client >>> 0, option: (key >>> 0) % OPTIONS.length };
+    return { voter: client >>> 0, option: (key >>> 0) % OPTIONS.length, period: periodOf(sent) };
   });
 }
 
@@ -69,5 +69,6 @@ export function openedLog(seen: Watched): Lent {
     said: NO_NUMBER,
     widgets: [{ is: 'log', form: 'row', rows, most: NEWEST }],
     arrows,
+    period: votes.at(-1)?.period,
   };
 }

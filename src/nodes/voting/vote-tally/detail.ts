@@ -33,7 +33,7 @@ function waiting({ node, params, world, rate }: Watched<Tally['params']>): Crowd
     size: ROOM_SEC * params.votesPerSec,
     form: 'presses',
     parts: isKnown ? [{ state: count > params.votesPerSec ? 'harmed' : 'reached', count, says }] : [],
-    door: { inPerSec: node.up ? rate('counted') : 0, refusedPerSec: 0, says: 'counted' },
+    door: { inPerSec: node.up ? rate('counted') : NaN, refusedPerSec: 0, says: 'counted' },
     ...(partitions.length === 0 && { off: 'idle: the log has no partition for it' }),
   };
 }

@@ -5,7 +5,16 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { counted } from '../../serving/phrases';
 import type { Attack } from '../attacks';
-import { arrowsToShop, breakable, exchangesOf, ordersIn, SHOWN_SEC, typedIn, type Exchange } from '../tries';
+import {
+  arrowsToShop,
+  breakable,
+  exchangesOf,
+  ordersIn,
+  periodAt,
+  SHOWN_SEC,
+  typedIn,
+  type Exchange,
+} from '../tries';
 
 const WORDS: Readonly<Record<Attack, readonly [title: string, through: string]>> = {
   injection: ['Search my orders', 'Orders of others!'],
@@ -96,10 +105,7 @@ export const detail = defineDetail({
   kind: 'attacker',
   lasting: { screen },
   arrows,
-  period: (seen) => {
-    const last = followed(seen);
-    return last && { fromUs: last.atUs, untilUs: last.atUs };
-  },
+  period: (seen) => periodAt(followed(seen)),
   follows: (seen) => {
     const last = followed(seen);
     return last && typedIn(last.request);

@@ -3,7 +3,7 @@ import { matchedSignature } from '../../../patterns/web-defences/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { tableWidget, type Gates } from '../../serving/details/gates';
 import { NO_NUMBER } from '../../serving/details/log';
-import { inputRows } from '../tries';
+import { exchangesOf, inputRows, periodAt } from '../tries';
 
 function inputs(seen: Watched): Gates {
   const rows = inputRows(seen, (text, status) => {
@@ -22,4 +22,5 @@ export const detail = defineDetail<object, { filters: boolean }>({
       : { is: 'off', says: ['No WAF: all requests are forwarded', 'No WAF'] },
   }),
   parts: { inputs },
+  period: (seen) => periodAt(exchangesOf(seen).findLast(({ to }) => to === seen.node.id)),
 });

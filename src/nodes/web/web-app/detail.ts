@@ -16,7 +16,7 @@ import {
 import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
 import { isCutOff } from '../../serving/details/reach';
-import { counted } from '../../serving/phrases';
+import { counted, lasting } from '../../serving/phrases';
 import { ACCOUNTS } from '../accounts';
 import { ATTACKS, type Attack, type Layer } from '../attacks';
 import { WEB_APP } from '../kinds';
@@ -214,7 +214,14 @@ function gates(seen: Shop): Gates {
       // Where the tries end differently, one text cannot stand for a lane.
       const isAlike = ends.filter((one) => one > 0).length === 1;
       const carries = isAlike ? typed.find(({ length }) => length <= LETTERS) : undefined;
-      return { who, carries, isHarmful: true, passed, skips, ends: [words, String(tries)] };
+      return {
+        who,
+        carries,
+        isHarmful: true,
+        passed,
+        skips,
+        ends: [`${words} in ${lasting(SHOWN_SEC * seen.secondUs)}`, words, String(tries)],
+      };
     });
   });
   const search = usualSearch(exchanges, seen);

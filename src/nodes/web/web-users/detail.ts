@@ -2,6 +2,8 @@
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { answerOf, followedAmong, hasFailed, periodOf, sentOf, type Sent } from '../../serving/details/sent';
+import { httpResponseIn } from '../../serving/http';
 import { WEB_USERS } from '../kinds';
 import { counted } from '../../serving/phrases';
 import { userOf } from '../messages';
@@ -11,11 +13,19 @@ import {
   commentsIn,
   exchangesOf,
   ordersIn,
+  periodAt,
   typedIn,
   usualSearch,
   type Exchange,
   type SeenComment,
 } from '../tries';
+
+const NO_PAGE = {
+  title: 'The shop',
+  who: 'one of the users',
+  items: [{ form: 'hole', text: 'The page did not load' }],
+  verdict: { text: 'Gets no page.', stress: 'hurts' },
+} as const;
 
 function followed(seen: Watched): SeenComment | undefined {
   const comments = commentsIn(
@@ -52,7 +62,17 @@ function forgeryScreen({ request, response }: Exchange): Screen {
   };
 }
 
-function searchOf(seen: Watched) {
+/** The followed request, or else the last one that ended before this second, if the shop has failed to serve it. */
+function failureOf(seen: Watched): Sent | undefined {
+  const own = sentOf(seen).filter(({ message, outcome }) => message.from === seen.node.id && outcome);
+  const untilUs = seen.nowUs - (seen.nowUs % seen.secondUs);
+  const last = followedAmong(seen, own) ?? own.findLast(({ endedUs = 0 }) => endedUs <= untilUs);
+  const status = last && httpResponseIn(answerOf(last)?.body ?? null)?.status;
+  return last && hasFailed(last) && (status ?? 500) >= 500 ? last : undefined;
+}
+
+function searchOf(seen: Watched): Exchange | undefined {
+  if (failureOf(seen)) return undefined;
   return usualSearch(
     exchangesOf(seen).filter(({ from }) => from === seen.node.id),
     seen,
@@ -61,6 +81,7 @@ function searchOf(seen: Watched) {
 
 function searchScreen(seen: Watched): Screen {
   const [search, phone] = [searchOf(seen), { is: 'screen', title: 'Search my orders', of: '' } as const];
+  if (failureOf(seen)) return { ...phone, ...NO_PAGE };
   if (!search) return { ...phone, who: 'one of the users', items: [] };
   const found = ordersIn(search.response).map(
     ({ id, customer, item }) => ({ id, form: 'row', text: `${customer}: ${item}` }) as const,
@@ -134,8 +155,8 @@ function arrows(seen: Watched): Arrow[] {
 }
 
 function period(seen: Watched): Period | undefined {
-  const last = followed(seen) ?? forgeryOf(seen) ?? searchOf(seen);
-  return last && { fromUs: last.atUs, untilUs: last.atUs };
+  const failure = failureOf(seen);
+  return periodAt(followed(seen) ?? forgeryOf(seen) ?? searchOf(seen)) ?? (failure && periodOf(failure));
 }
 
 export const detail = defineDetail({

@@ -2,14 +2,13 @@
  * The detail view of a consumer: its workers and the messages that it has fetched ahead, or what it took with it when
  * it crashed.
  */
-import { stateOf, type Message } from '../../../kernel/index';
+import { stateOf } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { seatsOf } from '../../serving/details/seats';
-import { answerOf } from '../../serving/details/sent';
+import { answerOf, periodOf, sentOf } from '../../serving/details/sent';
 import type { List, Slots } from '../../serving/details/slots';
 import { roughly, trueTimeUs } from '../../serving/details/times';
-import type { DeliveryBody } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
 import { CONSUMER, QUEUE } from '../kinds';
 import { deliveryItem, messageName } from '../items';
@@ -45,17 +44,15 @@ function troubled(seen: Watched<Params>): List | null {
 
 /** The jobs that went to a consumer that is down now: lost, or still owed by the queue. */
 function unfinished(seen: Watched<Params>): Slots | null {
-  const { node, params, named, recent } = seen;
+  const { node, params, named } = seen;
   const server = named(params.queue).find(({ up }) => up);
   const queue = server && stateOf(server, QUEUE);
   if (node.up || !queue) return null;
   const [{ leases }, lost] = [booksOf(queue), lostJobs(queue)];
   const [own, again] = [new Set<number>(), new Set<number>()];
-  for (const { kind, subject } of recent()) {
-    const { type, role, to, body } = subject as Message;
-    if (kind !== 'send' || type !== 'delivery' || role !== 'request') continue;
-    const { id } = body as DeliveryBody;
-    if (to === node.id) own.add(id);
+  for (const sent of sentOf(seen).filter(({ message }) => message.type === 'delivery')) {
+    const { id } = bodyOf(sent);
+    if (sent.message.to === node.id) own.add(id);
     else if (own.has(id)) again.add(id);
   }
   const held = [...leases.values()].filter(({ holders }) => holders.includes(node.id));
@@ -103,4 +100,9 @@ export const detail = defineDetail<ConsumerState, Params>({
     },
   },
   lasting: { unfinished },
+  period: (seen) => {
+    const { unheard, again } = troublesOf(seen, seen.node.id);
+    const last = unheard.at(-1) ?? again.at(-1);
+    return last && seen.node.up && troubled(seen) ? periodOf(last) : undefined;
+  },
 });

@@ -1,8 +1,7 @@
 /** The jobs whose acknowledgement has not come, as arrows: to their consumer, and again to another one. */
-import type { Message } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Watched } from '../../serving/details/contract';
-import { answerOf, sentOf, type Sent } from '../../serving/details/sent';
+import { answerOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
 import type { DeliveryBody } from '../../serving/messages';
 import type { QueueContext } from './state';
 
@@ -15,23 +14,15 @@ const isNacked = (one: Sent): boolean =>
 
 export const bodyOf = ({ message }: Sent): DeliveryBody => message.body as DeliveryBody;
 
+/** Tells whether a ledger has answered that it knew the request already. */
+export const isRepeatedBooking = ({ message, reply }: Sent): boolean =>
+  message.type === 'booking' &&
+  (reply?.message.body as { repeated?: boolean } | null | undefined)?.repeated === true;
+
 /** The jobs that have reached a ledger for the second time. */
-export function doneTwice({ recent }: Watched): number[] {
-  const [jobs, twice] = [new Map<number, number>(), new Set<number>()];
-  for (const { kind, subject } of recent()) {
-    if (kind !== 'send') continue;
-    const { type, role, request, body } = subject as Message;
-    if (type === 'delivery' && role === 'request') jobs.set(request, (body as DeliveryBody).id);
-    const id = jobs.get(request);
-    if (
-      type === 'booking' &&
-      role === 'reply' &&
-      id !== undefined &&
-      (body as { repeated?: boolean } | null)?.repeated
-    )
-      twice.add(id);
-  }
-  return [...twice];
+export function doneTwice(seen: Watched): number[] {
+  const trips = sentOf(seen).flatMap((one) => (isRepeatedBooking(one) ? tripOf(seen, one) : []));
+  return [...new Set(trips.flatMap((one) => (one.message.type === 'delivery' ? bodyOf(one).id : [])))];
 }
 
 /** The recent deliveries to a consumer that went wrong: those whose ack was lost, and repeats after a timeout. */

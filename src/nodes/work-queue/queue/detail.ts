@@ -2,12 +2,13 @@
  * The detail view of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that
  * are given up.
  */
-import { US_PER_MS, type Message } from '../../../kernel/index';
+import { US_PER_MS } from '../../../kernel/index';
 import type { Entry } from '../../../patterns/work-queue/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail, Item } from '../../serving/details/widgets';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
+import { sentOf } from '../../serving/details/sent';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { counted, lasting } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
@@ -48,13 +49,9 @@ function queued(seen: Queue): Vessel[] {
 /** The waiting jobs alone and without names, or the place for them while nobody sends any. */
 function backlog(seen: Queue): Vessel {
   const pile = waiting(seen);
-  const { node, recent } = seen;
   const isUsed =
     pile.level > 0 ||
-    recent().some(
-      ({ kind, subject }) =>
-        kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).request > 0,
-    );
+    sentOf(seen).some(({ message, fate }) => message.to === seen.node.id && message.request > 0 && !fate);
   if (!isUsed) return { ...pile, name: 'job goes through the queue', isOff: true };
   return {
     ...pile,
