@@ -48,6 +48,12 @@ export function typedIn(request: WebQuestion): string {
   return text ?? password ?? request.target;
 }
 
+/** An attack goes round its texts. Cards stay on its first text, so that it can be read. */
+export function lastAttempt(tries: readonly Exchange[]): Exchange | undefined {
+  const first = tries.find(({ request }) => request.attack === tries.at(-1)?.request.attack);
+  return first && tries.findLast(({ request }) => typedIn(request) === typedIn(first.request));
+}
+
 export function ordersIn({ body }: HttpResponse): typeof ORDERS {
   const content = jsonObjectOf(body);
   const found = (Array.isArray(content?.orders) ? content.orders : [content]) as ({ id?: number } | null)[];

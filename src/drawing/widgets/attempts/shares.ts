@@ -30,7 +30,7 @@ const MARGINS = {
 const HANDLES = [0.6, 0.3] as const;
 
 const labelOf = ({ name, share }: Row): string =>
-  share === null ? name : `${name}: ${formatPercent(share)}`;
+  share === null ? name : `${name}: ${Number.isNaN(share) ? '–' : formatPercent(share)}`;
 
 /** Rounds the shares to whole percentages that keep their sum, by the largest remainder method. */
 function roundShares(rows: readonly Row[]): Row[] {

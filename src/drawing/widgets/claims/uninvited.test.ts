@@ -179,7 +179,7 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
       const pile = cards.chain?.widgets.find((one) => one.is === 'vessel');
       const own = ['failed', 'rejected', 'timedOut'].map((end) => count(`chain.requests.${end}`));
       expect(pile?.level).toBeLessThanOrEqual(own.reduce((sum, one) => sum + one));
-      expect(pile?.name === 'orders failed').toBe(pile?.level === count('sync.failures'));
+      expect(pile?.name === 'failed so far').toBe(pile?.level === count('sync.failures'));
     },
   ],
   'web-attacks': [
@@ -193,7 +193,7 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     'a trace from before the fault says its age',
     ['front'],
     ({ words }) => {
-      expect(words('collector')).toMatch(/an old trace, from|It has no trace/);
+      expect(words('collector')).toMatch(/example: [\d.]+ s ago|It has no trace/);
     },
   ],
   'service-discovery': [

@@ -6,7 +6,7 @@ import { defineDetail, type Seen, type Watched } from '../../serving/details/con
 import type { CardDetail, Item, LabelledValue } from '../../serving/details/widgets';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
 import { sentOf } from '../../serving/details/sent';
-import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { MOST_ITEMS, pileOf, type Vessel } from '../../serving/details/vessel';
 import { counted } from '../../serving/phrases';
 import { STAGE } from '../kinds';
 import {
@@ -124,18 +124,13 @@ function lost({ node, params, world }: Watched<StageContext['params']>): Vessel 
   const level = (world.notes.get(LOSSES) as Losses | undefined)?.get(node.id) ?? 0;
   if (node.up || level === 0) return null;
   return {
-    is: 'vessel',
-    name: 'lost in this failure',
-    holds: 'items',
-    level,
-    limit: null,
+    ...pileOf('lost in this failure', level, () => ({ look: 'gone' })),
     isDamage: true,
     ...(params.policy === 'unbounded' && { brim: brimOf(params) }),
     note:
       level === 1
         ? remark('hurts', 'its client was told “accepted”', 'it was accepted')
         : remark('hurts', 'their clients were told “accepted”', 'they were accepted'),
-    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'gone' })),
   };
 }
 

@@ -1,7 +1,7 @@
 /** The detail view of crowds: the phone of one typical client. */
 import { US_PER_S } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { hasFaultyLink } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
@@ -85,4 +85,7 @@ function follows({ members }: Watched): string | undefined {
   return client && `client ${client.share - client.behind} of ${client.share} to reconnect`;
 }
 
-export const detail = defineDetail({ kind: CHAT_CROWD, lasting: { screen }, arrows, follows });
+/** The client is shown as it is now. */
+const period = ({ node }: Watched): Period => ({ fromUs: node.sinceUs });
+
+export const detail = defineDetail({ kind: CHAT_CROWD, lasting: { screen }, arrows, follows, period });

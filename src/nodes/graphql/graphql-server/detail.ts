@@ -223,7 +223,12 @@ function phone(seen: Watched): Lent {
   if (server?.up && seen.node.up && !areConnected(seen.world, seen.node.id, server.id)) {
     // The arrow that the cut stops marks the last page as past on the other cards.
     const arrows: Arrow[] = [{ from: seen.node.id, to: server.id, text: 'get the page|get', look: 'asks' }];
-    return { widgets: [{ ...PHONE, ...NO_PAGE }], follows: last?.plan.text, arrows };
+    return {
+      widgets: [{ ...PHONE, ...NO_PAGE }],
+      follows: last?.plan.text,
+      period: { fromUs: seen.nowUs },
+      arrows,
+    };
   }
   const widgets = [screenOf({ server, last })];
   if (!server || !last) return { widgets };

@@ -4,6 +4,7 @@ import { doubtsItself, type SupervisionStateName } from '../../../patterns/healt
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
 import { isCutOff } from '../../serving/details/reach';
+import { knownSinceUs } from '../../serving/details/sent';
 import { triesOf, type Lanes } from '../../serving/details/tries';
 import { lasting } from '../../serving/phrases';
 import { CHECKED_SERVICE, ORCHESTRATOR } from '../kinds';
@@ -51,8 +52,8 @@ function dependencyNote({ named }: Orchestrator, id: string, isInRotation: boole
 }
 
 /** Under heavy traffic the recent events cover less time, and the rows must not claim more. */
-function spanOf({ recent, nowUs, secondUs }: Orchestrator): number {
-  const oldestUs = recent().at(0)?.atUs ?? 0;
+function spanOf(seen: Orchestrator): number {
+  const [{ nowUs, secondUs }, oldestUs] = [seen, knownSinceUs(seen)];
   const coveredSec = oldestUs < secondUs ? SPAN_SEC : Math.floor((nowUs - oldestUs) / secondUs);
   return Math.max(1, Math.min(SPAN_SEC, coveredSec)) * secondUs;
 }

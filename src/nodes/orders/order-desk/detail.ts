@@ -7,7 +7,7 @@ import type { LogEntry, LogList } from '../../serving/details/log';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
 import { areConnected, isCutOff } from '../../serving/details/reach';
 import { sentOf } from '../../serving/details/sent';
-import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { pileOf, type Vessel } from '../../serving/details/vessel';
 import { ORDER_DESK } from '../kinds';
 import type { DeskContext, DeskState } from './state';
 
@@ -55,14 +55,9 @@ function direct(seen: Watched): CardDetail {
   const all = sumOf(clients.map(({ id }) => `${id}.failures`));
   const level = Math.min(all, sumOf(FAILURES));
   const lost: Vessel = {
-    is: 'vessel',
-    name: level < all ? 'failed here so far' : 'failed so far',
+    ...pileOf(level < all ? 'failed here so far' : 'failed so far', level, () => ({ look: 'wrong' })),
     ...(level < all && { note: remark('hurts', `${all - level} more failed without its response`) }),
-    holds: 'items',
-    level,
-    limit: null,
     isDamage: true,
-    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
   };
   return {
     noun: 'API',

@@ -25,18 +25,11 @@ function screen(seen: Clients): Screen {
   } as const;
   if (!last) return { ...phone, items: [] };
   const items = visits.map(itemOf);
-  if (last.end !== 'answer')
-    return { ...phone, items, verdict: { text: 'The page does not load.', stress: 'hurts' } };
-  if (last.session === 'lost')
-    return { ...phone, items, verdict: { text: 'You were logged out.', stress: 'hurts' } };
-  return {
-    ...phone,
-    items,
-    verdict: {
-      text: visits[0].server !== last.server ? 'You are still logged in.' : 'Logged in.',
-      stress: 'calm',
-    },
-  };
+  const hurts = (text: string): Screen => ({ ...phone, items, verdict: { text, stress: 'hurts' } });
+  if (last.end !== 'answer') return hurts('The page does not load.');
+  if (last.session === 'lost') return hurts('You were logged out.');
+  const text = visits[0].server !== last.server ? 'You are still logged in.' : 'Logged in.';
+  return { ...phone, items, verdict: { text, stress: 'calm' } };
 }
 
 export const detail = defineDetail<unknown, Clients['params']>({

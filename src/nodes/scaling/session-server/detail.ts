@@ -7,7 +7,7 @@ import { NO_NUMBER, remark } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
 import { seatsOf, type Seats } from '../../serving/details/seats';
 import type { Slot, Slots } from '../../serving/details/slots';
-import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { MOST_ITEMS, pileOf, type Vessel } from '../../serving/details/vessel';
 import { lasting } from '../../serving/phrases';
 import { waitingCount } from '../../serving/station';
 import { followedVisits, LATELY_SEC, visitsOf } from '../visits';
@@ -42,13 +42,10 @@ function showsQueue(seen: Server): boolean {
 }
 
 function queued({ state }: Server): Vessel {
-  const level = waitingCount(state.station);
-  const items = Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, i): Item => ({
-    id: `call ${i}`,
-    text: '',
-    look: 'note',
-  }));
-  return { is: 'vessel', name: 'calls queued', holds: 'items', level, limit: null, items, isCounted: true };
+  return {
+    ...pileOf('calls queued', waitingCount(state.station), (i) => ({ id: `call ${i}`, look: 'note' })),
+    isCounted: true,
+  };
 }
 
 function stateless({ node, world, params: { store }, named }: Server): Slots | null {
@@ -62,18 +59,11 @@ function logins(seen: Server): Vessel | Slots | null {
   if (!seen.params.inMemory) return stateless(seen);
   if (showsQueue(seen)) return queued(seen);
   const { came, left } = movedOf(seen);
-  const items = [...seen.state.sessions].slice(-MOST_ITEMS).map((id): Item => ({
-    id,
-    text: '',
-    look: came.includes(id) ? 'wrong' : left.includes(id) ? 'repeat' : 'asks',
-  }));
+  const ids = [...seen.state.sessions].slice(-MOST_ITEMS);
+  const lookOf = (id: number): Item['look'] =>
+    came.includes(id) ? 'wrong' : left.includes(id) ? 'repeat' : 'asks';
   return {
-    is: 'vessel',
-    name: 'local sessions',
-    holds: 'items',
-    level: seen.state.sessions.size,
-    limit: null,
-    items,
+    ...pileOf('local sessions', seen.state.sessions.size, (i) => ({ id: ids[i], look: lookOf(ids[i]) })),
     isCounted: true,
     ringed: came.length + left.length > 0 ? followedVisits(seen).at(0)?.client : undefined,
   };

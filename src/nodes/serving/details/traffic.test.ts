@@ -6,7 +6,9 @@ import { playLessonRun } from '../../../run/lesson/play';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { viewOfDetails, type Widget } from '../../../run/cards/details';
 import { countOf } from '../../../run/metrics/metrics-of';
+import { headlineSpan } from '../../../run/metrics/signals';
 import { lessonStepsOf } from '../../../scenario/lab/lesson';
+import { PLAIN_GRID } from '../../../scenario/lab/signals';
 import { builtIn } from '../../../scenario/model/parts';
 import { loadDetails } from '../../details';
 
@@ -29,11 +31,13 @@ async function cardAt(
   const { sim, model } = session;
   await loadDetails(sim.world.nodes.map(({ kind }) => kind));
   const { widgets = [] } = viewOfDetails(session, { cards: [{ id, shows }], names: {} }).cards[id] ?? {};
+  const { fromUs, toUs } = headlineSpan(session, PLAIN_GRID);
   return {
     all: <N extends Widget['is']>(is: N) =>
       widgets.filter((one): one is Extract<Widget, { is: N }> => one.is === is),
     count: (metric: string, overSec: number) =>
       countOf(model, sim.world.metrics, metric, nowUs - overSec * 1e6, nowUs, nowUs),
+    windowSec: (toUs - fromUs) / 1e6,
     summary: sim.world.nodes
       .filter((node) => node.id === id)
       .map((node) => viewOfSummary(sim, node, nowUs))[0],
@@ -42,9 +46,9 @@ async function cardAt(
 
 describe('the details of the labs about traffic', () => {
   it('give each server of a balancer its share, and mark the one that is behind', async () => {
-    const { all, count } = await cardAt('load-balancing', 'break', 'lb', 6);
+    const { all, count, windowSec } = await cardAt('load-balancing', 'break', 'lb', 6);
     const rows = all('attempts').flatMap((one) => (one.form === 'shares' ? one.rows : []));
-    const sent = count('lb.requests.arrived', 4);
+    const sent = count('lb.requests.arrived', windowSec);
     for (const { share } of rows) expect(Math.abs((share ?? 0) * sent - sent / 4)).toBeLessThan(1);
     expect(rows.filter(({ note }) => note?.stress === 'hurts').map(({ name }) => name)).toEqual(['s3']);
   });

@@ -61,3 +61,14 @@ export type Vessel = {
 
 /** More items than this are only counted. */
 export const MOST_ITEMS = 240;
+
+/** A pile of items without a limit. */
+export function pileOf(name: string, level: number, itemOf: (place: number) => Partial<Item>): Vessel {
+  const items = Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id): Item => ({
+    id,
+    text: '',
+    look: 'asks',
+    ...itemOf(id),
+  }));
+  return { is: 'vessel', name, holds: 'items', level, limit: null, items };
+}

@@ -5,7 +5,7 @@ import type { Arrow } from '../details/arrows';
 import type { Seen, Watched } from '../details/contract';
 import { hasFaultyLink, remark } from '../details/notes';
 import { sentOf } from '../details/sent';
-import { MOST_ITEMS, type Vessel } from '../details/vessel';
+import { pileOf, type Vessel } from '../details/vessel';
 import type { ServiceState } from './state';
 import type { ServiceContext } from './context';
 
@@ -37,16 +37,8 @@ export function untracedPile(seen: Watched, collector: string): Vessel {
     ),
   ];
   const level = Math.max(0, errors - total(`${collector}.errorsKept`) - pending.filter(isFailedRoot).length);
-  return {
-    is: 'vessel',
-    name: 'errors without a trace',
-    holds: 'items',
-    level,
-    limit: null,
-    isDamage: true,
-    note: remark('calm', 'since the start'),
-    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
-  };
+  const pile = pileOf('errors without a trace', level, () => ({ look: 'wrong' }));
+  return { ...pile, isDamage: true, note: remark('calm', 'since the start') };
 }
 
 /** It is shown only on request. */

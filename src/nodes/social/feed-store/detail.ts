@@ -187,7 +187,7 @@ function phone(readers: Watched): Lent {
   const screen = { is: 'screen', title: 'My feed', of: '', who: 'a follower of nova' } as const;
   const asked: Arrow = { from, to, text: 'get feed|get', look: 'asks' };
   const read = latestRequest(seen, ({ message, outcome }) => message.from === from && outcome !== undefined);
-  const period = read && periodOf(read);
+  const period = read ? periodOf(read) : { fromUs: seen.nowUs };
   if (!parts || (read && hasFailed(read))) {
     const items = [{ form: 'hole', text: 'The feed did not load' }] as const;
     return {

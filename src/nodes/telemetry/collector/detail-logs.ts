@@ -2,7 +2,7 @@
 import { stateOf, US_PER_S, type SeenNode } from '../../../kernel/index';
 import type { LogRecord } from '../../../patterns/telemetry/logs';
 import type { Lent, Watched } from '../../serving/details/contract';
-import type { GateTable } from '../../serving/details/gates';
+import { tableWidget, type GateTable } from '../../serving/details/gates';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { steadyUs } from '../../serving/details/sent';
 import { trueTimeUs } from '../../serving/details/times';
@@ -62,8 +62,6 @@ export function logs(seen: Watched): Lent {
     setting: seen.node.params.logs ? 'a line per request; one trace id is marked' : 'logging is off',
     said: NO_NUMBER,
     period: lastUs === undefined ? undefined : { fromUs: lastUs, untilUs: lastUs },
-    widgets: seen.node.up
-      ? [{ is: 'gates', gates: [], lanes: [], table: { title: 'An excerpt', rows } }]
-      : [],
+    widgets: [tableWidget({ title: 'An excerpt', rows })],
   };
 }

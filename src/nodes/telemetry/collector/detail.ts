@@ -2,10 +2,10 @@
 import { stateOf, US_PER_MS } from '../../../kernel/index';
 import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
-import type { Item, Strip } from '../../serving/details/widgets';
+import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
 import type { Parts } from '../../serving/details/tries';
-import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { MOST_ITEMS, pileOf, type Vessel } from '../../serving/details/vessel';
 import { isFailedRoot, untracedPile } from '../../serving/service/detail-sampling';
 import { COLLECTOR } from '../kinds';
 import { logs } from './detail-logs';
@@ -21,17 +21,11 @@ const RECENT_SEC = 10;
 /** More traces in memory are shown as a cost. */
 const MANY = 80;
 
-function pileOf(name: string, level: number, itemOf: (i: number) => Item): Vessel {
-  const items = Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, i) => itemOf(i));
-  return { is: 'vessel', name, holds: 'items', level, limit: null, items };
-}
-
 function held({ state, params }: Collector): Vessel[] {
   const traces = [...state.undecided.keys()];
   if (!params.samplesTail && traces.length === 0) return [];
   const pile = pileOf('traces in memory', traces.length, (i) => ({
     id: traces[i],
-    text: '',
     look: state.undecided.get(traces[i])?.some(({ error }) => error !== '') ? 'wrong' : 'repeat',
   }));
   const note =
@@ -103,7 +97,7 @@ function stored(seen: Collector): Vessel {
   const name = hasErrors ? `${level === 1 ? 'error' : 'errors'} with a trace` : 'traces stored';
   const undecided = [...seen.state.undecided.values()].flat().filter(isFailedRoot).length;
   return {
-    ...pileOf(name, level, (id) => ({ id, text: '', look: 'asks' })),
+    ...pileOf(name, level, () => ({ look: 'asks' })),
     note: remark('calm', hasErrors && undecided > 0 ? `${undecided} more in memory` : 'since the start'),
   };
 }

@@ -1,7 +1,7 @@
 /** The detail view of a metrics store: the counters from the last scrape of each target, and the alert on them. */
 import { US_PER_MS } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { Gates, GateTable } from '../../serving/details/gates';
+import { tableWidget, type Gates, type GateTable } from '../../serving/details/gates';
 import type { CardDetail } from '../../serving/details/widgets';
 import { grouped, lasting } from '../../serving/phrases';
 import { METRICS_STORE } from '../kinds';
@@ -22,8 +22,7 @@ function counters({ state, params }: Store): Gates {
       ...(recentOf(state, [id]).errors > 0 && { state: 'harm' }),
     };
   });
-  const title = `Counters, scraped every ${lasting(params.scrapeMs * US_PER_MS)}`;
-  return { is: 'gates', gates: [], lanes: [], table: { title, rows } };
+  return tableWidget({ title: `Counters, scraped every ${lasting(params.scrapeMs * US_PER_MS)}`, rows });
 }
 
 function head({ state, params }: Store): Omit<CardDetail, 'widgets'> {

@@ -9,6 +9,7 @@ import {
   arrowsToShop,
   breakable,
   exchangesOf,
+  lastAttempt,
   ordersIn,
   periodAt,
   SHOWN_SEC,
@@ -39,10 +40,9 @@ function resultsOf({ request, response }: Exchange): ScreenItem[] {
 }
 
 function followed(seen: Watched): Exchange | undefined {
-  const tries = exchangesOf(seen).filter(({ from, request }) => from === seen.node.id && request.attack);
-  // An attack goes round its texts. The screen stays on the first, so that it can be read.
-  const first = tries.find(({ request }) => request.attack === tries.at(-1)?.request.attack);
-  return first && tries.findLast(({ request }) => typedIn(request) === typedIn(first.request));
+  return lastAttempt(
+    exchangesOf(seen).filter(({ from, request }) => from === seen.node.id && request.attack),
+  );
 }
 
 function arrows(seen: Watched): Arrow[] {

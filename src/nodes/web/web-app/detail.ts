@@ -2,9 +2,10 @@
  * The detail view of a shop: the rows that a text reaches, or else its defences as gates, with a lane for each recent
  * attack.
  */
+import { stateOf } from '../../../kernel/index';
 import { headerOf } from '../../../patterns/edge/index';
 import { isValid, ORDERS, POLICIES } from '../../../patterns/web-defences/index';
-import { defineDetail, type Seen } from '../../serving/details/contract';
+import { defineDetail, type Watched } from '../../serving/details/contract';
 import {
   tableWidget,
   type Gate,
@@ -25,8 +26,10 @@ import {
   commentsIn,
   exchangesOf,
   inputRows,
+  lastAttempt,
   LETTERS,
   ordersIn,
+  periodAt,
   shortened,
   SHOWN_SEC,
   typedIn,
@@ -35,7 +38,7 @@ import {
 } from '../tries';
 import type { WebAppContext, WebAppState } from './state';
 
-type Shop = Seen<WebAppState, WebAppContext['params']>;
+type Shop = Watched<WebAppContext['params']>;
 
 /** For each attack its name, the layers that look at it, and what it does behind them. */
 const WAYS: Readonly<Record<Attack, { who: string; layers: readonly Layer[]; does: string }>> = {
@@ -108,7 +111,7 @@ function inputsTable(seen: Shop): GateTable {
   return { title: 'Some recent inputs', rows };
 }
 
-function paymentsTable(exchanges: readonly Exchange[], { node, state }: Shop): GateTable {
+function paymentsTable(exchanges: readonly Exchange[], { node }: Shop): GateTable {
   const victim = ACCOUNTS[0].name;
   const words = (token?: string | null): string => (token ? `token ${token.slice(0, 4)}` : 'no token');
   const rows = new Map<string, GateTable['rows'][number]>();
@@ -124,7 +127,7 @@ function paymentsTable(exchanges: readonly Exchange[], { node, state }: Shop): G
     });
   }
   return {
-    title: `Payments of ${victim}, whose session has ${words(state.csrfTokens.get(victim))}`,
+    title: `Payments of ${victim}, whose session has ${words(stateOf(node, WEB_APP)?.csrfTokens.get(victim))}`,
     rows: [...rows.keys()]
       .sort()
       .reverse()
@@ -194,6 +197,13 @@ function servedBy(seen: Shop): Exchange[] {
   return isServing ? all : [];
 }
 
+/** The request whose text is shown: the first text of the last attack, or else the search of a user. */
+function quotedIn(exchanges: readonly Exchange[], seen: Shop): Exchange | undefined {
+  const tries = exchanges.filter(({ request, response }) => request.attack && response.status < 400);
+  const attack = tries.at(-1)?.request.attack;
+  return attack === 'injection' || attack === 'script' ? lastAttempt(tries) : usualSearch(exchanges, seen);
+}
+
 function gates(seen: Shop): Gates {
   const count = (metric: string): number => seen.count(metric, SHOWN_SEC * seen.secondUs);
   const attacks = attacksOn(seen);
@@ -232,13 +242,7 @@ function gates(seen: Shop): Gates {
     skips: shown.flatMap(([layer], i) => (WAYS.injection.layers.includes(layer) ? [] : [i])),
     ends: ['finds own orders', 'own orders', '200'],
   };
-  const tries = exchanges.filter(({ request, response }) => request.attack && response.status < 400);
-  const attack = tries.at(-1)?.request.attack;
-  const first = tries.find(({ request }) => request.attack === attack);
-  const quoted =
-    first && (attack === 'injection' || attack === 'script')
-      ? tries.findLast(({ request }) => typedIn(request) === typedIn(first.request))
-      : search;
+  const quoted = quotedIn(exchanges, seen);
   const [quote, target] = [quoted && quoteOf(quoted, seen), targetOf(seen)];
   if (target === 'inputs') return tableWidget(inputsTable(seen));
   if (target === 'payments') return tableWidget(paymentsTable(exchanges, seen));
@@ -288,4 +292,8 @@ export const detail = defineDetail<WebAppState, Shop['params']>({
   kind: WEB_APP,
   head: (seen) => ({ said: NO_NUMBER, strip: stripOf(seen) }),
   parts: { gates },
+  period: (seen) => {
+    const [all, target] = [servedBy(seen), targetOf(seen)];
+    return periodAt(target === 'inputs' || target === 'payments' ? all.at(-1) : quotedIn(all, seen));
+  },
 });

@@ -9,7 +9,7 @@ import type { CardDetail, Item } from '../../serving/details/widgets';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
 import { sentOf } from '../../serving/details/sent';
-import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { pileOf, type Vessel } from '../../serving/details/vessel';
 import { counted, lasting } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
 import { messageName } from '../items';
@@ -23,19 +23,16 @@ type Queue = Seen<QueueState, QueueContext['params']>;
 /** A queue at its capacity stays a few jobs below it at times. */
 const NEARLY_FULL = 0.95;
 
-function pileOf<T>(name: string, all: readonly T[], itemOf: (one: T) => Item): Vessel {
-  const items = all.slice(0, MOST_ITEMS).map(itemOf);
-  return { is: 'vessel', name, holds: 'items', level: all.length, limit: null, items };
+function jobsPile(name: string, jobs: readonly Entry[], lookOf: (job: Entry) => Item['look']): Vessel {
+  return pileOf(name, jobs.length, (i) => itemOf(jobs[i].message.id, lookOf(jobs[i])));
 }
 
-function itemOf({ message: { id } }: Entry, look: Item['look']): Item {
-  return { id, text: messageName(id), look };
-}
+const itemOf = (id: number, look: Item['look']): Item => ({ id, text: messageName(id), look });
 
 function waiting({ state }: Queue): Vessel {
   const books = booksOf(state);
   const all = [...books.waiting, ...books.postponed.map(({ entry }) => entry)];
-  return pileOf('jobs queued', all, (entry) => itemOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
+  return jobsPile('jobs queued', all, ({ attempts }) => (attempts > 0 ? 'repeat' : 'asks'));
 }
 
 function queued(seen: Queue): Vessel[] {
@@ -53,19 +50,15 @@ function backlog(seen: Queue): Vessel {
     pile.level > 0 ||
     sentOf(seen).some(({ message, fate }) => message.to === seen.node.id && message.request > 0 && !fate);
   if (!isUsed) return { ...pile, name: 'job goes through the queue', isOff: true };
-  return {
-    ...pile,
-    name: 'kept for later',
-    items: pile.items?.map((item) => ({ ...item, text: '' })),
-  };
+  return pileOf('kept for later', pile.level, (i) => ({ ...pile.items?.[i], text: '' }));
 }
 
 function kept({ state, params }: Queue): Vessel {
-  const leases = [...booksOf(state).leases.values()].filter(({ atMostOnce }) => !atMostOnce);
-  const pile = pileOf('kept until acked', leases, ({ entry }) =>
-    itemOf(entry, entry.attempts > 1 ? 'repeat' : 'answers'),
+  const jobs = [...booksOf(state).leases.values()].flatMap(({ atMostOnce, entry }) =>
+    atMostOnce ? [] : entry,
   );
-  if (params.delivery === 'atMostOnce' && leases.length === 0)
+  const pile = jobsPile('kept until acked', jobs, ({ attempts }) => (attempts > 1 ? 'repeat' : 'answers'));
+  if (params.delivery === 'atMostOnce' && jobs.length === 0)
     return { ...pile, name: 'copy is kept', isOff: true };
   return pile;
 }
@@ -73,14 +66,13 @@ function kept({ state, params }: Queue): Vessel {
 /** A consumer that is down shows the jobs that were lost with it. */
 function impact(seen: Queue): Vessel[] {
   const [{ dead }, lost] = [booksOf(seen.state), lostJobs(seen.state)];
-  const wrong = (id: number): Item => ({ id, text: messageName(id), look: 'wrong' });
   const consumers = seen.named(seen.params.consumers).filter(({ present }) => present);
   const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
   const unreachable = consumers.filter(({ id }) => !areConnected(seen.world, seen.node.id, id));
   const note = unreachable.length === 1 ? remark('hurts', `sent to ${unreachable[0].id}`) : undefined;
   const piles = [
-    pileOf('in the DLQ', dead, (entry) => itemOf(entry, 'wrong')),
-    ...(isDown ? [] : [{ ...pileOf('jobs lost', lost, wrong), note }]),
+    jobsPile('in the DLQ', dead, () => 'wrong'),
+    ...(isDown ? [] : [{ ...pileOf('jobs lost', lost.length, (i) => itemOf(lost[i], 'wrong')), note }]),
   ];
   return piles
     .filter(({ level }) => level > 0)
