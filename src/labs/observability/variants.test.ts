@@ -17,6 +17,13 @@ it('only tail sampling draws buffered traces, and the trace of an error', () => 
   expect(tail.drawn({ id: 'collector' })).toMatch(/traces in memory.*its trace blames pay/);
 });
 
+it('front counts the errors whose trace a dead collector could not keep', () => {
+  const [up, down] = [[], ['kill collector']].map((first) => play('tail-sampling', [...first, 'kill pay']));
+  const errors = down.count('front.requests.failed');
+  expect(errors).toBeGreaterThan(0);
+  expect([up, down].map((run) => run.widgets('front', 'vessel')[0].level)).toEqual([0, errors]);
+});
+
 it('a log line stands in for the trace of an error only where the collector accepts it', () => {
   const [accepted, refused] = [true, false].map((accepts) => {
     const knobs = { ...structuredLogs.knobs, 'collector.acceptsLogs': accepts };

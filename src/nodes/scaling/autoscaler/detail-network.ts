@@ -1,8 +1,8 @@
 /** The card of a service that passes calls on over a link that may lose them: its last packets, and who waits for them. */
-import type { LostMessage, Message } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
+import { sentOf } from '../../serving/details/sent';
 import type { List } from '../../serving/details/slots';
 
 const PACKETS = 60;
@@ -13,14 +13,14 @@ function lossOf({ node, world }: Watched): number {
   return 1 - rules.reduce((kept, { kind, value }) => (kind === 'loss' ? kept * (1 - value) : kept), 1);
 }
 
-function packetsOf({ node, recent }: Watched): List['items'] {
-  const far = node.params.downstream;
-  return recent()
-    .flatMap(({ kind, subject }): List['items'] => {
-      if (kind !== 'deliver' && kind !== 'drop') return [];
-      const { from, to } = kind === 'drop' ? (subject as LostMessage).message : (subject as Message);
-      return from === far || to === far ? [{ text: '', look: kind === 'drop' ? 'failed' : 'asks' }] : [];
-    })
+function packetsOf(seen: Watched): List['items'] {
+  return sentOf(seen)
+    .flatMap((sent) =>
+      sent.message.to === seen.node.params.downstream ? [sent, sent.reply ?? []].flat() : [],
+    )
+    .flatMap(({ fate }): List['items'] =>
+      fate === 'on-its-way' ? [] : [{ text: '', look: fate ? 'failed' : 'asks' }],
+    )
     .slice(-PACKETS);
 }
 

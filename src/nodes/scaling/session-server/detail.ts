@@ -112,12 +112,8 @@ function loginsLabel(seen: Server): LabelledValue {
   const { came, left } = movedOf(seen);
   if (showsQueue(seen))
     return { value: waitingCount(seen.state.station), says: 'calls queued', stress: 'warns' };
-  if (came.length > 0)
-    return {
-      value: came.length,
-      says: `new logins in ${lasting(LATELY_SEC * seen.secondUs)}`,
-      stress: 'hurts',
-    };
+  const says = `new logins in ${lasting(LATELY_SEC * seen.secondUs)}`;
+  if (came.length > 0) return { value: came.length, says, stress: 'hurts' };
   if (left.length > 0) return { value: left.length, says: 'left behind', stress: 'warns' };
   return { value: seen.state.sessions.size, says: 'local sessions' };
 }

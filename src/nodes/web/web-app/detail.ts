@@ -224,14 +224,8 @@ function gates(seen: Shop): Gates {
       // Where the tries end differently, one text cannot stand for a lane.
       const isAlike = ends.filter((one) => one > 0).length === 1;
       const carries = isAlike ? typed.find(({ length }) => length <= LETTERS) : undefined;
-      return {
-        who,
-        carries,
-        isHarmful: true,
-        passed,
-        skips,
-        ends: [`${words} in ${lasting(SHOWN_SEC * seen.secondUs)}`, words, String(tries)],
-      };
+      const says = [`${words} in ${lasting(SHOWN_SEC * seen.secondUs)}`, words, String(tries)];
+      return { who, carries, isHarmful: true, passed, skips, ends: says };
     });
   });
   const search = usualSearch(exchanges, seen);
