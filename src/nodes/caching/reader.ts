@@ -2,13 +2,14 @@
 import type { Message } from '../../kernel/index';
 import { versionsAt } from '../serving/acknowledged';
 import type { Arrow } from '../serving/details/arrows';
-import type { Watched } from '../serving/details/contract';
+import type { Lent, Watched } from '../serving/details/contract';
 import type { Screen, ScreenItem } from '../serving/details/screen';
 import {
   answerOf,
   followedAmong,
   hasFailed,
   keyOf,
+  periodOf,
   sentOf,
   tripOf,
   type Sent,
@@ -23,9 +24,12 @@ type Answer = { value?: number; version?: number; hit?: boolean; locked?: boolea
 
 export const bodyOf = (message?: Message): Answer => (message?.body ?? {}) as Answer;
 
-/** The reads of these clients, the oldest first. */
+/** The reads of these clients, the oldest first. Nobody has seen the end of one that was cancelled. */
 export function readsOf(seen: Watched): Sent[] {
-  return sentOf(seen).filter(({ message: { from, type } }) => from === seen.node.id && type === 'read');
+  return sentOf(seen).filter(
+    ({ message: { from, type, request }, outcome }) =>
+      from === seen.node.id && type === 'read' && (outcome !== 'cancelled' || request === seen.asked),
+  );
 }
 
 export const storeOf = ({ world }: Watched) => world.nodes.find(({ kind }) => kind === DATABASE);
@@ -71,7 +75,7 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
     seen.nowUs - read.message.sentAtUs,
   ];
   if (hasFailed(read)) {
-    const small = answer ? 'an error came back' : 'timed out';
+    const small = answer ? 'an error came back' : read.outcome === 'timeout' ? 'timed out' : 'cancelled';
     return {
       items: [{ form: 'hole', text: `“${name}” did not load`, small }],
       verdict: { text: 'Gets an error.', stress: 'hurts' },
@@ -101,8 +105,8 @@ export function phoneOf(seen: Watched, read?: Sent): Screen {
   return { ...screen, items: [], ...(read && shown(seen, read)) };
 }
 
-/** The phone while the user follows a write of these clients; else null. */
-export function writerPhoneOf(seen: Watched): Screen | null {
+/** The phone while the followed request is a write of these clients; else null. */
+export function writerPhoneOf(seen: Watched): Lent | null {
   const write = followedAmong(
     seen,
     sentOf(seen).filter(({ message: { from, type } }) => from === seen.node.id && type === 'write'),
@@ -114,11 +118,8 @@ export function writerPhoneOf(seen: Watched): Screen | null {
     ? { small: 'saved', state: 'good' }
     : { small: 'saving …', state: 'waits' };
   const outcome: Partial<ScreenItem> = hasFailed(write) ? { small: 'not acked', state: 'harm' } : progress;
-  return {
-    ...phoneOf(seen),
-    who: 'the followed writer',
-    items: [{ form: 'row', text: keyWord(seen, key), end, ...outcome }],
-  };
+  const items: ScreenItem[] = [{ form: 'row', text: keyWord(seen, key), end, ...outcome }];
+  return { widgets: [{ ...phoneOf(seen), who: 'the followed writer', items }], period: periodOf(write) };
 }
 
 /** The name of a read, which is the same in two runs with the same traffic. */

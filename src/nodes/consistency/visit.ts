@@ -1,6 +1,7 @@
 /** The user whom the cards follow: two operations on one key, whose order the model is about. */
 import { diskOf } from '../../kernel/index';
 import { includes, isNewer, promises } from '../../patterns/consistency/index';
+import { findOperation } from '../serving/details/asked-operation';
 import type { Watched } from '../serving/details/contract';
 import { areConnected } from '../serving/details/reach';
 import { sentOf } from '../serving/details/sent';
@@ -119,8 +120,9 @@ export function followedVisit(seen: Watched): Visit | undefined {
   const own = all.filter(({ isTypical }) => isTypical);
   const moved = own.filter(({ first, then }) => first.replica !== then.replica);
   const waited = moved.filter(({ waitedForFirst }) => waitedForFirst);
-  const asked = recent.find(({ then }) => then.request === seen.asked);
-  if (seen.asked !== undefined || isUnavailable) return asked;
+  const asked = recent.find(({ then }) => then.request === seen.followed);
+  const isOwn = world.nodes.some((node) => findOperation(diskOf(node, ROAMING_CLIENT), seen.followed));
+  if (seen.asked !== undefined || isOwn || isUnavailable) return asked;
   // The copy from one replica to the other can be drawn only between neighbours.
   const placeOf = (id: string): number => world.nodes.findIndex((node) => node.id === id);
   const areNeighbours = ({ first, then }: Visit): boolean =>

@@ -1,17 +1,18 @@
 /** The command that the cards follow, with the replay that its account needed, and the events of that account. */
-import { diskOf, US_PER_MS, type Sent } from '../../kernel/index';
+import { diskOf, US_PER_MS } from '../../kernel/index';
 import {
   movementCents,
   upcast,
+  type ReadStream,
   type StoredEvent,
   type StreamPart,
 } from '../../patterns/event-sourcing/index';
-import type { Watched } from '../serving/details/contract';
-import { isGone } from '../serving/details/items';
+import type { Period, Watched } from '../serving/details/contract';
 import type { LogEntry } from '../serving/details/log';
+import { answerOf, sentOf, tripOf, type Sent } from '../serving/details/sent';
 import { grouped } from '../serving/phrases';
 import { EVENT_STORE } from './kinds';
-import type { CommandAnswer, CommandBody, EventMessages } from './messages';
+import type { CommandAnswer, CommandBody } from './messages';
 import { amountOf } from './own-change';
 
 interface Command {
@@ -23,7 +24,7 @@ interface Command {
   /** What the service read, because the account was not in its memory, and the time at which that came. */
   load?: StreamPart & { atUs: number };
   answer?: CommandAnswer & { atUs: number };
-  /** The time at which it got an error, or timed out. */
+  /** The time at which it ended without an answer. */
   failedUs?: number;
 }
 
@@ -44,47 +45,37 @@ export interface SeenAccount extends Command {
 /** In real seconds: a command is followed for so long, and a replay for so long after it began. */
 const HELD_SEC = { command: 1.5, replay: 4 };
 
-function commandsOf({ recent, nowUs }: Watched): Command[] {
+/** A snapshot may come in a read of its own, before the events. */
+function loadOf(trip: readonly Sent[]): Command['load'] {
+  const reads = trip.flatMap((one) => {
+    const part = one.message.type === 'read' && (answerOf(one)?.body as StreamPart | null | undefined);
+    return part ? { asked: one.message.body as ReadStream, part, atUs: one.endedUs ?? 0 } : [];
+  });
+  const at = reads.findLastIndex(({ asked }) => asked.snapshot);
+  const last = at < 0 ? undefined : reads.at(reads[at].asked.withoutEvents ? at + 1 : at);
+  return last && { ...last.part, snapshot: last.part.snapshot ?? reads[at].part.snapshot, atUs: last.atUs };
+}
+
+function commandsOf(seen: Watched): Command[] {
   const all = new Map<number, Command>();
-  // A snapshot may come in a read of its own, before the events.
-  const loading = new Map<number, { isSnapshotNext: boolean; snapshot: StreamPart['snapshot'] }>();
-  for (const { kind, subject, atUs } of recent()) {
-    if (kind !== 'send' && kind !== 'deliver') continue;
-    const message = subject as Sent<EventMessages>;
-    const { request, from, to } = message;
-    const one = all.get(request);
-    if (message.role === 'request') {
-      if (message.type === 'command' && kind === 'send' && 'cents' in message.body) {
-        const failedUs = isGone(message, nowUs) ? message.deadlineUs : undefined;
-        all.set(request, { request, user: from, service: to, body: message.body, askedUs: atUs, failedUs });
-      }
-      if (message.type === 'read' && message.body.snapshot)
-        loading.set(request, { isSnapshotNext: message.body.withoutEvents === true, snapshot: null });
-    } else if (one && kind === 'deliver' && message.role === 'reply') {
-      const read = loading.get(request);
-      if (message.type === 'read' && message.body && read) {
-        const snapshot = message.body.snapshot ?? read.snapshot;
-        if (read.isSnapshotNext) loading.set(request, { isSnapshotNext: false, snapshot });
-        else {
-          loading.delete(request);
-          one.load = { ...message.body, snapshot, atUs };
-        }
-      }
-      if (message.type !== 'command') continue;
-      one.answer = message.body ? { ...message.body, atUs } : undefined;
-      one.failedUs = message.body ? undefined : atUs;
-    }
+  for (const sent of sentOf(seen)) {
+    const { type, request, from: user, to: service, sentAtUs: askedUs } = sent.message;
+    const body = sent.message.body as CommandBody;
+    if (type !== 'command' || !('cents' in body)) continue;
+    const answer = answerOf(sent)?.body as CommandAnswer | null | undefined;
+    const end = answer ? { answer: { ...answer, atUs: sent.endedUs ?? 0 } } : { failedUs: sent.endedUs };
+    all.set(request, { request, user, service, body, askedUs, load: loadOf(tripOf(seen, sent)), ...end });
   }
   return [...all.values()];
 }
 
 /** The first of late that needed a replay, or else the last that has succeeded or failed. */
 function followedCommand(seen: Watched): Command | undefined {
-  const { nowUs, secondUs, asked } = seen;
+  const { nowUs, secondUs, followed } = seen;
   const all = commandsOf(seen);
   const stepUs = HELD_SEC.command * secondUs;
   return (
-    all.find(({ request }) => request === asked) ??
+    all.find(({ request }) => request === followed) ??
     all.find(({ load }) => load && load.atUs > nowUs - HELD_SEC.replay * secondUs) ??
     all.findLast(
       ({ answer, failedUs = Infinity }) =>
@@ -123,6 +114,10 @@ export function accountSeen(seen: Watched): SeenAccount | undefined {
     isWrong: answer !== undefined && answer.balanceCents !== sumCents,
     replayed: events.length - Math.ceil(left),
   };
+}
+
+export function accountPeriod(account: SeenAccount | undefined): Period | undefined {
+  return account && { fromUs: account.askedUs, untilUs: account.answer?.atUs ?? account.failedUs };
 }
 
 /** Some events that stand in one column, by their versions. */

@@ -1,12 +1,12 @@
 /** The user whom the cards follow: one who has moved money, and then asks for the balance. */
-import { diskOf, type Sent } from '../../kernel/index';
+import { diskOf } from '../../kernel/index';
 import { movementCents, type DomainEvent, type StoredEvent } from '../../patterns/event-sourcing/index';
 import type { Watched } from '../serving/details/contract';
 import { isGone } from '../serving/details/items';
-import { answerOf, hasFailed, sentOf } from '../serving/details/sent';
+import { answerOf, hasFailed, latestRequest, sentOf, type Sent } from '../serving/details/sent';
 import { euros } from '../serving/phrases';
 import { EVENT_STORE, READ_MODEL } from './kinds';
-import type { CommandAnswer, EventMessages, QueryAnswer, UserMessages } from './messages';
+import type { CommandAnswer, Delivery, PastAnswer, QueryAnswer } from './messages';
 
 export interface OwnChange {
   user: string;
@@ -26,8 +26,8 @@ export interface OwnChange {
   tookUs: number;
   /** The time at which the read has reached the model. */
   arrivedUs?: number;
-  /** The read has got an error. */
-  isError?: true;
+  /** The time at which it has ended. Without an `answer` it has failed. */
+  endedUs?: number;
   /** The answer lacks the change. */
   isMissing: boolean;
 }
@@ -63,64 +63,34 @@ export function amountOf(event: DomainEvent): string {
   return `${cents > 0 ? '+' : ''}${euros(cents)}`;
 }
 
-/** The reads that are answered or still awaited. A user asks for the own change in the very event in which its answer arrives. */
+/** The reads that are answered or within their timeout. A user asks for the own change as soon as it is accepted. */
 export function changesOf(seen: Watched): OwnChange[] {
   const moves = lastPayments(seen);
-  const [saves, asks] = [new Map<number, [CommandAnswer, number]>(), new Map<number, OwnChange>()];
-  const [givenUp, sentUs] = [new Set<number>(), new Map<number, number>()];
-  for (const { kind, subject, atUs, event: number } of seen.recent()) {
-    if (kind !== 'send' && kind !== 'deliver') continue;
-    const message = subject as Sent<UserMessages>;
-    if (message.type === 'command' && !sentUs.has(message.request)) sentUs.set(message.request, atUs);
-    if (
-      message.type === 'command' &&
-      message.role === 'reply' &&
-      kind === 'deliver' &&
-      message.body?.accepted
-    )
-      saves.set(number, [message.body, sentUs.get(message.request) ?? atUs]);
-    if (message.type !== 'query' && message.type !== 'past') continue;
-    const { request, from: user, to: model } = message;
-    const [saved, changedUs = atUs] = saves.get(number) ?? [];
-    const move =
-      saved && moves.find(({ event }) => event.stream === saved.stream && event.version === saved.version);
-    if (saved && move && kind === 'send') {
-      asks.set(request, {
-        ...move,
-        request,
-        user,
-        model,
-        isWriteSide: message.type === 'past',
-        saved,
-        changedUs,
-        askedUs: atUs,
-        tookUs: seen.nowUs - atUs,
-        isMissing: false,
-      });
-      if (isGone(message, seen.nowUs)) givenUp.add(request);
-    }
-    const asked = asks.get(request);
-    if (asked && kind === 'deliver' && message.role === 'request') asked.arrivedUs = atUs;
-    if (asked && kind === 'deliver' && message.role === 'reply' && !message.body) asked.isError = true;
-    if (asked && kind === 'deliver' && message.role === 'reply' && message.body)
-      Object.assign(asked, {
-        answer: {
-          version: message.body.version,
-          value: 'value' in message.body ? message.body.value : message.body.balanceCents,
-        },
-        tookUs: atUs - asked.askedUs,
-        isMissing: message.body.version < asked.saved.version,
-      });
-  }
-  return [...asks.values()].filter(({ answer, request }) => answer !== undefined || !givenUp.has(request));
+  const saves = new Map<string, Pick<OwnChange, 'saved' | 'changedUs'>>();
+  return sentOf(seen).flatMap((sent): OwnChange | [] => {
+    const { message, arrivedUs, endedUs } = sent;
+    const { type, request, from: user, to: model, sentAtUs: askedUs } = message;
+    const reply: unknown = answerOf(sent)?.body;
+    const result = type === 'command' && (reply as CommandAnswer | null | undefined);
+    if (result && result.accepted)
+      saves.set(`${user} ${result.stream} ${endedUs}`, { saved: result, changedUs: askedUs });
+    if (type !== 'query' && type !== 'past') return [];
+    const save = saves.get(`${user} ${(message.body as { stream: string }).stream} ${askedUs}`);
+    const { stream, version = 0 } = save?.saved ?? {};
+    const move = moves.find(({ event }) => event.stream === stream && event.version === version);
+    if (!save || !move || (!reply && isGone(message, seen.nowUs) && request !== seen.followed)) return [];
+    const read = { ...move, ...save, request, user, model, isWriteSide: type === 'past', askedUs, arrivedUs };
+    if (!reply) return { ...read, endedUs, tookUs: seen.nowUs - askedUs, isMissing: false };
+    const got = reply as QueryAnswer | PastAnswer;
+    const answer = { version: got.version, value: 'value' in got ? got.value : got.balanceCents };
+    return { ...read, endedUs, answer, tookUs: (endedUs ?? 0) - askedUs, isMissing: got.version < version };
+  });
 }
 
-/** Tells whether the last change that has ended got an error, or timed out. */
-export function hasLastChangeFailed(seen: Watched): boolean {
-  const last = sentOf(seen).findLast(
-    (one) => one.message.type === 'command' && (answerOf(one) ?? hasFailed(one)),
-  );
-  return last !== undefined && hasFailed(last);
+/** The followed change, or else the last that has ended, if it has failed. */
+export function failedChange(seen: Watched): Sent | undefined {
+  const last = latestRequest(seen, ({ message, outcome }) => message.type === 'command' && !!outcome);
+  return last && hasFailed(last) ? last : undefined;
 }
 
 /** The first change in the newest step of time, so that the choice lasts for a step. */
@@ -131,10 +101,11 @@ function heldAmong(changes: readonly OwnChange[], { secondUs }: Watched): OwnCha
 
 /** One whose read is stuck, or the first after a fault, which a break and its fix share, or else a typical one. */
 export function followedChange(seen: Watched): OwnChange | undefined {
-  const { nowUs, secondUs, asked, troubleUs } = seen;
+  const { nowUs, secondUs, followed, troubleUs } = seen;
   const changes = changesOf(seen);
-  const own = changes.find(({ request }) => request === asked);
-  if (own) return own;
+  const own = changes.find(({ request }) => request === followed);
+  const failed = failedChange(seen);
+  if (own || (failed && failed.message.request === followed)) return own;
   const stuck = changes.filter(({ tookUs }) => tookUs > STUCK_SEC * secondUs);
   if (stuck.some(({ answer }) => !answer)) return heldAmong(stuck, seen);
   const sinceUs = troubleUs !== null && nowUs < troubleUs + FIRST_SEC * secondUs ? troubleUs : Infinity;
@@ -147,7 +118,7 @@ export function followedChange(seen: Watched): OwnChange | undefined {
   const all = changes.filter(({ answer }) => answer);
   const late = all.filter(({ askedUs }) => askedUs > nowUs - HELD.times * stepUs);
   // An old success would hide that changes fail now.
-  if (late.length === 0 && hasLastChangeFailed(seen)) return undefined;
+  if (late.length === 0 && failed) return undefined;
   const areMissed = 2 * late.filter(({ isMissing }) => isMissing).length > late.length;
   const typical = all.filter(({ isMissing }) => isMissing === areMissed);
   return heldAmong(typical, seen);
@@ -168,11 +139,9 @@ export function paymentsSeen(
   const missed = own?.isMissing ? own : undefined;
   const nameOf = ({ stream, version }: StoredEvent): string => `${stream} ${version}`;
   const cameUs = new Map<string, number>();
-  for (const { kind, subject, atUs } of missed ? seen.recent().toReversed() : []) {
-    const message = subject as Sent<EventMessages>;
-    if (kind === 'deliver' && message.to === id && message.type === 'events')
-      for (const event of message.body.events) cameUs.set(nameOf(event), atUs);
-  }
+  for (const { message, arrivedUs } of missed ? sentOf(seen).toReversed() : [])
+    if (arrivedUs !== undefined && message.to === id && message.type === 'events')
+      for (const event of (message.body as Delivery).events) cameUs.set(nameOf(event), arrivedUs);
   return lastPayments(seen)
     .filter(({ at }) => at <= (missed?.at ?? Infinity))
     .map(({ at, event }) => {

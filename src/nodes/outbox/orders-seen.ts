@@ -1,6 +1,6 @@
 /** What has become of the recent orders and their events, as an observer sees it. */
 import { diskOf, isGood, stateOf, type Message, type Sent } from '../../kernel/index';
-import type { Watched } from '../serving/details/contract';
+import type { Period, Watched } from '../serving/details/contract';
 import { isCutOff } from '../serving/details/reach';
 import { LEDGER, QUEUE } from '../work-queue/kinds';
 import type { QueueMessages } from '../work-queue/messages';
@@ -123,7 +123,7 @@ export function ordersSeen(seen: Watched): SeenOrders {
   const { nowUs, secondUs, asked, troubleUs } = seen;
   const all = ordersIn(seen);
   const troubled = all.filter(({ trouble, storedUs }) => trouble && storedUs > nowUs - HELD_SEC * secondUs);
-  const own = all.find(({ key }) => key === asked);
+  const own = all.find(({ key }) => key === (troubled.length > 0 ? asked : seen.followed));
   if (troubled.length === 0) {
     const fromUs = (Math.floor(nowUs / secondUs) - 1) * secondUs;
     const followed = own ?? all.findLast(({ storedUs }) => storedUs < fromUs) ?? all.at(0);
@@ -142,4 +142,10 @@ export function ordersSeen(seen: Watched): SeenOrders {
     // An outbox also holds up orders from just before the trouble. A run without one shares only the later ones.
     followed: own ?? firstLost ?? troubled.find(({ storedUs }) => storedUs > (troubleUs ?? 0)) ?? troubled[0],
   };
+}
+
+/** An order has ended once it is shipped, or lost. */
+export function orderPeriod({ storedUs, publishedUs, parcels, trouble }: Order): Period {
+  const hasEnded = parcels > 0 || trouble === 'lost';
+  return { fromUs: storedUs, untilUs: hasEnded ? (publishedUs.at(-1) ?? storedUs) : undefined };
 }

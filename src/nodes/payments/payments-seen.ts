@@ -1,7 +1,8 @@
 /** The recent payments as an observer sees them, and the one that the cards follow. */
 import type { Sent } from '../../kernel/index';
 import type { Arrow } from '../serving/details/arrows';
-import type { Watched } from '../serving/details/contract';
+import type { Period, Watched } from '../serving/details/contract';
+import { sentOf } from '../serving/details/sent';
 import { euros } from '../serving/phrases';
 import type { Payment, PaymentMessages } from './messages';
 
@@ -114,10 +115,10 @@ export function paymentsSeen({ recent }: Watched): SeenPayment[] {
   return [...seen.values()];
 }
 
-/** The one that is asked about, or the first of late that was charged twice, or else tried again, or else any. */
+/** The followed one, or the first of late that was charged twice, or else tried again, or else any. */
 export function followedIn(
   all: readonly SeenPayment[],
-  { nowUs, secondUs, asked }: Watched,
+  { nowUs, secondUs, followed }: Watched,
 ): SeenPayment | undefined {
   const since = (sec: number, back: number): SeenPayment[] => {
     const fromUs = (Math.floor(nowUs / (sec * secondUs)) - back) * sec * secondUs;
@@ -125,7 +126,7 @@ export function followedIn(
   };
   const late = since(HELD_SEC.troubled, 1);
   return (
-    all.find(({ request }) => request === asked) ??
+    all.find(({ request }) => request === followed) ??
     late.find(({ charges, isPaid }) => charges.length === 2 && isPaid) ??
     late.find(({ charges }) => charges.length > 1) ??
     late.find(({ lostAnswers, isPaid }) => lostAnswers === 1 && isPaid) ??
@@ -134,6 +135,14 @@ export function followedIn(
     since(HELD_SEC.calm, 1).at(0) ??
     all.at(-1)
   );
+}
+
+/** From its first attempt to the end of its last. */
+export function paymentPeriod(seen: Watched, { request, sinceUs }: SeenPayment): Period {
+  const last = sentOf(seen).findLast(
+    ({ message }) => message.type === 'payment' && message.request === request,
+  );
+  return { fromUs: sinceUs, untilUs: last?.endedUs };
 }
 
 export function paymentWords({ payment }: SeenPayment): string {

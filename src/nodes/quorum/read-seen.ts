@@ -1,8 +1,9 @@
 /** The read that the cards follow, with the write before it and the replicas that took part in each. */
 import { diskOf, isGood, logItem, stateOf, type SeenNode, type Sent } from '../../kernel/index';
 import { includes, type Rule, type Version } from '../../patterns/quorum/index';
-import type { Names, Watched } from '../serving/details/contract';
+import type { Names, Period, Watched } from '../serving/details/contract';
 import { valueWords } from '../serving/details/screen';
+import { sentOf } from '../serving/details/sent';
 import { askedOperation } from './asked-seen';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import type { QuorumMessages } from './messages';
@@ -96,13 +97,11 @@ export function versionsSeen({ recent, node }: Watched, untilUs = Infinity): Ver
 }
 
 /** Tells whether a client's request has reached the watched node since that last started. */
-export function hasReceived({ recent, node }: Watched, request: number): boolean {
-  return recent().some(({ kind, subject, atUs }) => {
-    const message = subject as Message;
-    return (
-      kind === 'deliver' && atUs >= node.sinceUs && message.to === node.id && message.request === request
-    );
-  });
+export function hasReceived(seen: Watched, request: number): boolean {
+  const { id, sinceUs } = seen.node;
+  return sentOf(seen).some(
+    ({ message, arrivedUs = -1 }) => message.request === request && message.to === id && arrivedUs >= sinceUs,
+  );
 }
 
 interface Pending {
@@ -178,14 +177,13 @@ export function askedWrite(seen: Watched): Answered | undefined {
 }
 
 /** Tells whether a client has given up on a request, and has had no reply to any since it sent that. */
-export function isUnanswered({ recent }: Watched, client: SeenNode): boolean {
+export function isUnanswered(seen: Watched, client: SeenNode): boolean {
   const history = diskOf(client, STORE_CLIENT)?.history;
   const last = history && logItem(history, history.length - 1);
   if (!last || last.outcome === 'ok') return false;
-  const reply = recent().findLast(
-    ({ kind, subject }) => kind === 'deliver' && (subject as Message).to === client.id,
+  return !sentOf(seen).some(
+    ({ message, reply }) => message.from === client.id && (reply?.arrivedUs ?? -1) >= last.invokedUs,
   );
-  return (reply?.atUs ?? 0) < last.invokedUs;
 }
 
 /** A client's recent reads that show the present settings and faults best. */
@@ -239,6 +237,7 @@ export function followedRead(seen: Watched): SeenRead | undefined {
   const isAtHolder = ({ read }: SeenRead): boolean => quorums.holders.includes(read.server);
   const good = all.filter(({ read }) => !read.hasFailed);
   const some = [
+    all.filter(({ read }) => read.request === seen.followed),
     seen.shows.includes('refusal') ? all.filter((one) => one.read.hasFailed && isAtHolder(one)) : [],
     good.filter(({ read }) => quorums.rule !== 'lastWriteWins' && read.versions.length > 1),
     good.filter(({ isStale }) => isStale),
@@ -261,4 +260,9 @@ export function followedRead(seen: Watched): SeenRead | undefined {
     .find(({ length }) => length > 0);
   const stepOf = ({ read }: SeenRead): number => Math.floor(read.toldUs / stepUs);
   return some?.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
+}
+
+export function readPeriod(seen: Watched): Period | undefined {
+  const read = followedRead(seen)?.read;
+  return read && { fromUs: read.askedUs, untilUs: read.toldUs };
 }

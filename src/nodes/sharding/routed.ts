@@ -1,6 +1,7 @@
 /** The last requests that routers have sent on to shards, for opened cards. */
-import { isGood, type LostMessage, type Message, type Status } from '../../kernel/index';
+import { isGood, type Status } from '../../kernel/index';
 import type { Watched } from '../serving/details/contract';
+import { sentOf } from '../serving/details/sent';
 import type { KeysBody, ScanBody } from './messages';
 import { SHARD } from './kinds';
 
@@ -24,34 +25,23 @@ const SETTLED_SEC = 0.5;
 const OLDEST_SEC = 3;
 
 /** Requests that followed each other, the oldest first. */
-export function lastRouted({ recent, world, nowUs, secondUs }: Watched): Routed[] {
+export function lastRouted(seen: Watched): Routed[] {
+  const { world, nowUs, secondUs } = seen;
   const shards = new Set(world.nodes.flatMap(({ id, kind }) => (kind === SHARD ? id : [])));
   const untilUs = Math.floor(nowUs / secondUs - SETTLED_SEC) * secondUs + (SETTLED_SEC * secondUs) / 2;
   const all = new Map<number, Routed>();
-  for (const { kind, subject, atUs } of recent()) {
-    if (kind === 'drop') {
-      const { request, role, to } = (subject as LostMessage).message;
-      if (role === 'request' && shards.has(to)) all.get(request)?.missed.add(to);
-    }
-    if (kind !== 'send' || atUs < nowUs - OLDEST_SEC * secondUs) continue;
-    const { request, role, type, from, to, body, status } = subject as Message;
+  for (const { message, reply, fate } of sentOf(seen)) {
+    const { request, role, type, to, body, sentAtUs } = message;
+    if (role !== 'request' || !shards.has(to) || sentAtUs < nowUs - OLDEST_SEC * secondUs) continue;
     if (!['read', 'write', 'scan'].includes(type)) continue;
-    if (role === 'reply' && shards.has(from)) all.get(request)?.ends.set(from, status ?? 'completed');
-    if (role !== 'request' || !shards.has(to)) continue;
     const asked = (body ?? {}) as Partial<KeysBody & ScanBody>;
     const key = asked.keys?.[0] ?? asked.from;
-    const isEarly = atUs <= untilUs || all.size < ROUTED_SHOWN;
-    if (!all.has(request) && isEarly && key !== undefined)
-      all.set(request, {
-        request,
-        type,
-        key,
-        span: (asked.to ?? key + 1) - key,
-        ends: new Map(),
-        missed: new Set(),
-      });
-    all.get(request)?.ends.set(to, null);
-    all.get(request)?.missed.delete(to);
+    if (!all.has(request) && (sentAtUs <= untilUs || all.size < ROUTED_SHOWN) && key !== undefined) {
+      const span = (asked.to ?? key + 1) - key;
+      all.set(request, { request, type, key, span, ends: new Map(), missed: new Set() });
+    }
+    all.get(request)?.ends.set(to, reply ? (reply.message.status ?? 'completed') : null);
+    all.get(request)?.missed[fate === 'lost' ? 'add' : 'delete'](to);
   }
   return [...all.values()].slice(-ROUTED_SHOWN);
 }

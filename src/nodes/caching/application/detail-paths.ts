@@ -10,7 +10,7 @@ import { lasting } from '../../serving/phrases';
 import { CACHE } from '../kinds';
 import { isStale } from '../reader';
 import { readPath, writePath } from './example-arrows';
-import { examplesOf, isHit, predatesRestart, type Example } from './examples';
+import { examplesOf, isHit, predatesRestart, spanOf, type Example } from './examples';
 import type { ApplicationContext } from './state';
 
 type Application = Watched<ApplicationContext['params']>;
@@ -55,12 +55,16 @@ function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot
   const { fromUs, untilUs } = periodOf(request);
   const name = `${type} ${keyWord(seen, keyOf(request))}`;
   if (untilUs === undefined) return { id: type, title: name, state: 'loading', note: ['in flight'] };
+  const failure: Outcome =
+    request.outcome === 'cancelled'
+      ? { state: 'dim', note: ['its client went down', 'cancelled'] }
+      : { state: 'stale', note: [request.outcome === 'timeout' ? 'timed out' : 'failed'] };
   return {
     id: type,
     title: `${name}, ${lasting(untilUs - fromUs)}`,
     short: name,
     value: ago(seen.nowUs - untilUs),
-    ...(hasFailed(request) ? { state: 'stale', note: ['failed'] } : outcome),
+    ...(hasFailed(request) ? failure : outcome),
   };
 }
 
@@ -79,7 +83,10 @@ export function paths(watched: Watched): Lent {
   ].filter(({ state }) => !isAsked || state !== 'absent');
   const dated = (example: Example, arrows: Arrow[]): Arrow[] =>
     predatesRestart(seen, example) ? arrows.map((arrow) => ({ ...arrow, isPast: true })) : arrows;
+  // Each of the two examples has its own age. The card's is that of the newer one, once both are old.
+  const period = spanOf([read, write].flatMap((one) => one?.request ?? []));
   return {
+    ...((period?.untilUs ?? Infinity) < seen.window.fromUs && { period }),
     setting: STRATEGIES[seen.params.strategy].title,
     said: NO_NUMBER,
     widgets: [{ is: 'slots', slots, more: 0 }],

@@ -162,7 +162,7 @@ function followed(seen: Watched): Sent | undefined {
 
 export function reader(seen: Watched): Lent {
   const writer = writerPhoneOf(seen);
-  if (writer) return { widgets: [writer] };
+  if (writer) return writer;
   const read = followed(seen);
   const [phone, shared] = [phoneOf(seen, read), sharedLoadArrows(seen, read ? keyOf(read) : 0)];
   if (!read)

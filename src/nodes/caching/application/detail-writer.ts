@@ -14,7 +14,7 @@ import { CACHE } from '../kinds';
 import { bodyOf, isStale, phoneOf } from '../reader';
 import { isStranded } from '../stranded';
 import { readPath } from './example-arrows';
-import { examplesOf, writeTypesOf } from './examples';
+import { examplesOf, spanOf, writeTypesOf } from './examples';
 import type { ApplicationContext } from './state';
 
 type Params = ApplicationContext['params'];
@@ -52,14 +52,14 @@ function isSlow({ secondUs }: Watched, { end, tookUs }: Write): boolean {
 function writesOf(seen: Watched): Write[] {
   const last = new Map<number, Write>();
   const [writeType] = writeTypesOf(seen.params as Params);
-  const asked = followedAmong(
-    seen,
-    sentOf(seen).filter(({ message }) => message.from === seen.node.id && message.type === writeType),
+  const own = sentOf(seen).filter(
+    ({ message }) => message.from === seen.node.id && message.type === writeType,
   );
-  for (const sent of asked ? [asked] : sentOf(seen)) {
-    const [{ from, type }, key] = [sent.message, keyOf(sent)];
+  const asked = seen.asked ? followedAmong(seen, own) : undefined;
+  for (const sent of asked ? [asked] : own) {
+    const key = keyOf(sent);
     const isShown = sent === asked || !sent.fate || (sent.fate === 'lost' && cacheOf(seen) !== undefined);
-    if (from !== seen.node.id || type !== writeType || !isShown || last.get(key)?.end === 'stuck') continue;
+    if (!isShown || last.get(key)?.end === 'stuck') continue;
     const end = endOf(seen, sent);
     if (end === 'open' && last.has(key)) continue;
     last.delete(key);
@@ -141,6 +141,7 @@ export function writer(seen: Watched): Lent {
     return {
       said: NO_NUMBER,
       widgets: [phoneOf(client, read.request)],
+      period: spanOf([read.request]),
       arrows: readPath(seen, read, isStale(client, read.request)),
     };
   }
@@ -157,6 +158,8 @@ export function writer(seen: Watched): Lent {
     said: NO_NUMBER,
     widgets: [{ is: 'screen', title, of: '', who, items, verdict }],
     follows: writes.map(({ key, price }) => `${keyWord(seen, key)} for ${price}`).join(', '),
+    // While the cache is down, the phone tells what has become of the writes by now.
+    period: cacheOf(seen) && spanOf(writes.map(({ sent }) => sent)),
     arrows: first && arrowsOf(seen, first),
   };
 }

@@ -1,8 +1,8 @@
 /** Chooses the read and the write that the diagram follows through an application, its cache and its database. */
 import { stateOf } from '../../../kernel/index';
 import { nextStep, type CacheStep } from '../../../patterns/caching-strategies/index';
-import type { Watched } from '../../serving/details/contract';
-import { hasFailed, keyOf, periodOf, sentOf, steadyUs, type Sent } from '../../serving/details/sent';
+import type { Period, Watched } from '../../serving/details/contract';
+import { hasFailed, keyOf, sentOf, steadyUs, type Sent } from '../../serving/details/sent';
 import { CACHE } from '../kinds';
 import type { ReadBody } from '../messages';
 import { bodyOf } from '../reader';
@@ -43,7 +43,14 @@ function matchesSettings(seen: Watched<Params>, { request, calls }: Example): bo
   return hasFailed(request) ? own[0].type === types[0] : own.map(({ type }) => type).join() === types.join();
 }
 
-const endUsOf = ({ request }: Example): number => periodOf(request).untilUs ?? Infinity;
+const endUsOf = ({ request }: Example): number => request.endedUs ?? Infinity;
+
+/** From the start of the first of these requests until all have ended. */
+export function spanOf(some: readonly Sent[]): Period | undefined {
+  if (some.length === 0) return undefined;
+  const endUs = Math.max(...some.map(({ endedUs = Infinity }) => endedUs));
+  return { fromUs: some[0].message.sentAtUs, untilUs: endUs < Infinity ? endUs : undefined };
+}
 
 export const isHit = ({ calls }: Example): boolean => bodyOf(calls.at(0)?.reply?.message).hit === true;
 
@@ -60,7 +67,8 @@ function recentExamples(seen: Watched<Params>): Example[] {
   return [...byRequest.values()]
     .filter(
       (one) =>
-        one.request.message.request === seen.asked || (endUsOf(one) < Infinity && matchesSettings(seen, one)),
+        one.request.message.request === seen.followed ||
+        (endUsOf(one) < Infinity && matchesSettings(seen, one)),
     )
     .map((one) => ({
       ...one,
@@ -92,9 +100,10 @@ function isLastWrite({ named, params }: Watched<Params>, { request }: Example): 
 /** Both have ended, and stay for two seconds so that their arrows can be read; an update only until it is overwritten. */
 export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Example } {
   const [all, untilUs] = [recentExamples(seen), steadyUs(seen, CHOSEN)];
+  const followed = all.find(({ request }) => request.message.request === seen.followed);
+  const own = followed && { [followed.request.message.type]: followed };
   // The request that the user follows stands alone, also before it has ended.
-  const asked = all.find(({ request }) => request.message.request === seen.asked);
-  if (asked) return asked.request.message.type === 'read' ? { read: asked } : { write: asked };
+  if (own && seen.asked) return own;
   const choose = (some: readonly Example[]): Example | undefined =>
     some.findLast((one) => endUsOf(one) <= untilUs) ?? some.at(0);
   const [reads, writes] = ['read', 'write'].map((type) => {
@@ -111,5 +120,5 @@ export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Exa
   const updates = seen.params.updatesInsteadOfDeleting
     ? recentWrites.filter((one) => isLastWrite(seen, one))
     : [];
-  return { read: choose(preferred) ?? choose(reads), write: choose(updates) ?? choose(recentWrites) };
+  return { read: choose(preferred) ?? choose(reads), write: choose(updates) ?? choose(recentWrites), ...own };
 }

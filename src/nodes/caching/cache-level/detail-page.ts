@@ -20,22 +20,16 @@ const STAYS_SEC = 1;
  * Chance decides which read an overloaded disk refuses, so two runs follow the same page and not the same read.
  */
 function followed(seen: Watched): Sent | undefined {
-  const asked = followedAmong(seen, readsOf(seen));
-  if (asked) return asked;
   const reads = readsOf(seen);
   const lately = reads
-    .filter((read) => hasFailed(read) || answerOf(read))
-    .filter(
-      ({ reply, message }) =>
-        (reply?.arrivedUs ?? message.deadlineUs) >= seen.nowUs - STAYS_SEC * seen.secondUs,
-    )
+    .filter(({ endedUs = -Infinity }) => endedUs >= seen.nowUs - STAYS_SEC * seen.secondUs)
     .toReversed()
     .sort((a, b) => keyOf(a) - keyOf(b));
-  const longestWaiting = reads.find((read) => !hasFailed(read) && !answerOf(read));
   return (
+    followedAmong(seen, reads) ??
     lately.find((read) => hasFailed(read) || isStale(seen, read)) ??
     lately.at(0) ??
-    longestWaiting ??
+    reads.find(({ outcome }) => !outcome) ??
     reads.at(-1)
   );
 }
@@ -53,7 +47,7 @@ function newestOf(seen: Watched, key: number): number {
 
 export function page(seen: Watched): Lent {
   const writer = writerPhoneOf(seen);
-  if (writer) return { widgets: [writer] };
+  if (writer) return writer;
   const read = followed(seen);
   const phone = phoneOf(seen, read);
   if (!read) return { widgets: [phone] };

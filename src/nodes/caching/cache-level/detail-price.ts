@@ -122,7 +122,7 @@ export function price(seen: Watched): Lent {
   const writer = writerPhoneOf(seen);
   if (writer && ownWrite)
     return {
-      widgets: [writer],
+      ...writer,
       arrows: ownWrite.message.to === storeOf(seen)?.id ? writeArrows(seen, ownWrite) : [],
     };
   const read = followed(seen);

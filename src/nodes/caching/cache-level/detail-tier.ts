@@ -1,5 +1,5 @@
 /** A level among its neighbours: its most popular keys, and one key that a hit further down has promoted. */
-import { stateOf, US_PER_S, type SeenNode } from '../../../kernel/index';
+import { stateOf, type SeenNode } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
@@ -107,16 +107,16 @@ function promotionAt(seen: Watched): { key: number; text: string; arrows: Arrow[
   };
 }
 
+export function hitPercent({ count }: Watched): number | '–' {
+  return count('lookups') > 0 ? Math.round(100 * Math.min(1, count('hits') / count('lookups'))) : '–';
+}
+
 export function tier(seen: Watched): Lent {
-  const { node, count, nowUs, windowSec, troubleUs } = seen;
+  const { node, nowUs } = seen;
   const state = stateOf(node, CACHE_LEVEL);
   if (!state) return { widgets: [] };
   const promotion = promotionAt(seen);
-  // A level that was just emptied gets no credit for its earlier hits.
-  const overUs = Math.min(windowSec * US_PER_S, nowUs - (troubleUs ?? 0));
-  const lookups = count('lookups', overUs);
-  const percent = lookups > 0 ? Math.round(100 * Math.min(1, count('hits', overUs) / lookups)) : '–';
-  const name = `L${depthOf(seen, node)}`;
+  const [name, percent] = [`L${depthOf(seen, node)}`, hitPercent(seen)];
   const heading: RecordCell = promotion
     ? { text: promotion.text, look: 'key', span: GRID.columns }
     : { text: 'Of the popular keys:', look: 'plain', span: GRID.columns };

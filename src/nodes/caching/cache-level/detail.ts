@@ -10,7 +10,7 @@ import { copySlot, databaseOf, KEYS_SHOWN, MOST_KEYS, secondsLeft } from '../cop
 import { CACHE_LEVEL } from '../kinds';
 import { page, versions } from './detail-page';
 import { price, tagOf, withChange } from './detail-price';
-import { tier } from './detail-tier';
+import { hitPercent, tier } from './detail-tier';
 import { sourceKeyOf, type CacheLevelState, type LevelContext } from './state';
 
 type Params = LevelContext['params'];
@@ -105,8 +105,9 @@ function funnel(seen: Level): Slots | null {
   const [reach, hits] = [rate('requests.arrived'), rate('hits')];
   // A level that is off passes everything on. Its rate would repeat the next one, measured a moment earlier.
   const isQuiet = !params.on;
-  const percent = Math.round(100 * Math.min(1, hits / Math.max(1, reach)));
-  const slot: Slot = params.on ? { id: 'share', title: `hit ratio ${percent} %`, state: 'held' } : OFF;
+  const slot: Slot = params.on
+    ? { id: 'share', title: `hit ratio ${hitPercent(seen)} %`, state: 'held' }
+    : OFF;
   return {
     is: 'slots',
     slots: [slot],

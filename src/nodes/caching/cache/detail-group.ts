@@ -1,5 +1,5 @@
 /** A group of caches in one card: how full each is, and whether the misses of its callers fill it. */
-import { namesIn, stateOf, US_PER_S, type SeenNode } from '../../../kernel/index';
+import { namesIn, stateOf, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
@@ -69,11 +69,11 @@ export function group(seen: Watched): Lent {
 }
 
 /** The three steps of a read beside a cache, in the card of the service that makes them. */
-export function aside({ node, named, count, withholdsCause }: Watched): Lent {
+export function aside({ node, named, rate, withholdsCause }: Watched): Lent {
   const parts = namesIn({ many: true }, String(node.params.data)).flatMap(named);
   const sum = (isCache: boolean, metric: string): number =>
     parts.reduce(
-      (all, { id, kind }) => all + ((kind === CACHE) === isCache ? count(`${id}.${metric}`, US_PER_S) : 0),
+      (all, { id, kind }) => all + ((kind === CACHE) === isCache ? rate(`${id}.${metric}`) : 0),
       0,
     );
   const [lookups, fills] = [sum(true, 'lookups'), sum(true, 'fills')];
@@ -112,7 +112,7 @@ export function aside({ node, named, count, withholdsCause }: Watched): Lent {
   return { said: NO_NUMBER, widgets: [{ is: 'slots', slots, more: 0, isChain: true }] };
 }
 
-/** The requests of the last second, in the card of their source. The lab says who they are. */
+/** The recent requests, in the card of their source. The lab says who they are. */
 export function clients(seen: Watched): Lent {
   const who = seen.names.words?.[seen.node.id];
   const caption = who === undefined ? undefined : remark('calm', who);

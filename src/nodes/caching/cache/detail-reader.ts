@@ -50,7 +50,7 @@ function reasonForMiss({ world }: Watched, load: Sent): string | undefined {
 
 export function reader(seen: Watched): Lent {
   const writer = writerPhoneOf(seen);
-  if (writer) return { widgets: [writer] };
+  if (writer) return writer;
   const read = followed(seen);
   const phone = phoneOf(seen, read);
   if (!read) return { widgets: [phone] };

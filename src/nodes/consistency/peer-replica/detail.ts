@@ -67,7 +67,7 @@ function log(seen: Watched<Params>): LogRows {
   const { node, world, names, params } = seen;
   const visit = followedVisit(seen);
   const asked = world.nodes
-    .flatMap((one) => findOperation(diskOf(one, ROAMING_CLIENT), seen.asked) ?? [])
+    .flatMap((one) => findOperation(diskOf(one, ROAMING_CLIENT), seen.followed) ?? [])
     .at(0);
   const writes = writesOf(world, visit?.then.key ?? asked?.operation.key ?? 0);
   const reach = diskOf(node, PEER_REPLICA)?.copy.reach ?? {};

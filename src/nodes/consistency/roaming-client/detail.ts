@@ -37,9 +37,9 @@ function goodVerdict({ first, then, had, got, noun }: Shown): string {
   return `You see ${got !== had ? 'a newer' : first.session === then.session ? 'your' : 'their'} ${noun}.`;
 }
 
-/** The request that the user follows, while it is pending or has no earlier operation to be compared with. */
-function askedScreen({ node, asked, world, names }: Clients): Pick<Screen, 'title' | 'items'> | undefined {
-  const found = findOperation(diskOf(node, ROAMING_CLIENT), asked);
+/** The followed request, while it is pending or has no earlier operation to be compared with. */
+function askedScreen({ node, followed, world, names }: Clients): Pick<Screen, 'title' | 'items'> | undefined {
+  const found = findOperation(diskOf(node, ROAMING_CLIENT), followed);
   if (!found) return undefined;
   const { kind, key } = found.operation;
   const ended = 'outcome' in found ? found : undefined;
@@ -161,7 +161,9 @@ function follows(seen: Clients): string | undefined {
 
 function period(seen: Clients): Period | undefined {
   const shown = shownOf(seen);
-  return shown ? { fromUs: shown.first.askedUs, untilUs: shown.then.toldUs } : undefined;
+  if (shown) return { fromUs: shown.first.askedUs, untilUs: shown.then.toldUs };
+  const own = findOperation(diskOf(seen.node, ROAMING_CLIENT), seen.followed);
+  return own && { fromUs: own.invokedUs, untilUs: 'outcome' in own ? own.endedUs : undefined };
 }
 
 export const detail = defineDetail({

@@ -3,7 +3,7 @@ import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { euros, grouped, lasting } from '../../serving/phrases';
-import { accountSeen, balanceOf, type SeenAccount } from '../account-seen';
+import { accountPeriod, accountSeen, balanceOf, type SeenAccount } from '../account-seen';
 
 function endOf({
   answer,
@@ -76,9 +76,6 @@ function follows(seen: Watched): string | undefined {
   return body && 'cents' in body ? `${body.kind} ${euros(body.cents)} on ${body.stream}` : undefined;
 }
 
-function period(seen: Watched): Period | undefined {
-  const account = accountSeen(seen);
-  return account && { fromUs: account.askedUs, untilUs: account.answer?.atUs ?? account.failedUs };
-}
+const period = (seen: Watched): Period | undefined => accountPeriod(accountSeen(seen));
 
 export const detail = defineDetail({ kind: 'account-client', lasting: { screen }, follows, period, arrows });

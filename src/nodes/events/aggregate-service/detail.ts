@@ -2,7 +2,14 @@
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { grouped } from '../../serving/phrases';
-import { accountSeen, balanceOf, ACCOUNT_COLUMNS, stretchesOf, type SeenAccount } from '../account-seen';
+import {
+  accountPeriod,
+  accountSeen,
+  balanceOf,
+  ACCOUNT_COLUMNS,
+  stretchesOf,
+  type SeenAccount,
+} from '../account-seen';
 import { AGGREGATE_SERVICE } from '../kinds';
 import { amountOf, followedChange } from '../own-change';
 
@@ -115,4 +122,5 @@ export const detail = defineDetail({
   kind: AGGREGATE_SERVICE,
   head,
   parts: { sum, change },
+  period: (seen) => (seen.shows.includes('change') ? undefined : accountPeriod(ownAccount(seen))),
 });

@@ -3,12 +3,13 @@ import { movementCents } from '../../../patterns/event-sourcing/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { periodOf } from '../../serving/details/sent';
 import { lasting, euros } from '../../serving/phrases';
-import { followedChange, amountOf, hasLastChangeFailed, hasWaited, type OwnChange } from '../own-change';
+import { followedChange, amountOf, failedChange, hasWaited, type OwnChange } from '../own-change';
 
-function readOf({ answer, isError, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['verdict']] {
+function readOf({ answer, endedUs, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['verdict']] {
   const item = { form: 'value', small: 'Your balance' } as const;
-  if (!answer && isError)
+  if (!answer && endedUs !== undefined)
     return [
       { ...item, text: 'Error', state: 'harm' },
       { text: 'You see no balance.', stress: 'hurts' },
@@ -33,7 +34,7 @@ function readOf({ answer, isError, isMissing, tookUs }: OwnChange): [ScreenItem,
 function screen(seen: Watched): Screen {
   const empty = { is: 'screen', title: 'Your account', of: '', who: 'one user' } as const;
   const own = followedChange(seen);
-  if (!own && hasLastChangeFailed(seen))
+  if (!own && failedChange(seen))
     return {
       ...empty,
       items: [{ form: 'value', small: 'You move money', text: 'Error', state: 'harm' }],
@@ -69,7 +70,7 @@ function arrows(seen: Watched<{ to: string }>): Arrow[] {
       text: 'balance?|read',
       look: 'asks',
       order: 2,
-      ...(!answer && !own.isError && { note: 'still pending' }),
+      ...(own.endedUs === undefined && { note: 'still pending' }),
     },
   ];
   if (!answer) return asked;
@@ -84,8 +85,8 @@ function follows(seen: Watched): string | undefined {
 }
 
 function period(seen: Watched): Period | undefined {
-  const own = followedChange(seen);
-  return own && { fromUs: own.changedUs, untilUs: own.answer && own.askedUs + own.tookUs };
+  const [own, failed] = [followedChange(seen), failedChange(seen)];
+  return own ? { fromUs: own.changedUs, untilUs: own.endedUs } : failed && periodOf(failed);
 }
 
 export const detail = defineDetail<unknown, { to: string }>({

@@ -4,13 +4,12 @@
  */
 import type { SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/widgets';
+import { defineDetail, type Lent, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { counted } from '../../serving/phrases';
 import { OUTBOX_DATABASE, PUBLISHING_SERVICE, RELAY } from '../kinds';
-import { COLUMNS, ordersSeen, type Order, type SeenOrders } from '../orders-seen';
+import { COLUMNS, orderPeriod, ordersSeen, type Order, type SeenOrders } from '../orders-seen';
 
 type Row = (all: SeenOrders, seen: Watched) => LogRow;
 
@@ -143,7 +142,7 @@ function fateOf({ trouble, parcels: count }: Order): [ScreenItem, Screen['verdic
   return [item, { text, stress: 'calm' }];
 }
 
-function customer(seen: Watched): CardDetail {
+function customer(seen: Watched): Lent {
   const { followed } = ordersSeen(seen);
   const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one customer', items: [] };
   if (!followed) return { said: NO_NUMBER, widgets: [empty] };
@@ -154,7 +153,11 @@ function customer(seen: Watched): CardDetail {
     end: 'stored',
     state: 'good',
   } as const;
-  return { said: NO_NUMBER, widgets: [{ ...empty, items: [order, fate], verdict }] };
+  return {
+    said: NO_NUMBER,
+    widgets: [{ ...empty, items: [order, fate], verdict }],
+    period: orderPeriod(followed),
+  };
 }
 
 /** The writes of the order that is followed. */
@@ -194,7 +197,7 @@ function arrows(seen: Watched): Arrow[] {
 
 const lent =
   (...rows: Row[]) =>
-  (seen: Watched): CardDetail => ({ said: NO_NUMBER, widgets: [logOf(seen, rows)] });
+  (seen: Watched): Lent => ({ said: NO_NUMBER, widgets: [logOf(seen, rows)] });
 
 // A name that ends with `Repeats` follows the events that were sent again.
 export const detail = defineDetail({

@@ -4,7 +4,7 @@ import { readLog } from '../../../patterns/outbox/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
 import { OUTBOX_DATABASE, RELAY } from '../kinds';
-import { ordersSeen } from '../orders-seen';
+import { orderPeriod, ordersSeen } from '../orders-seen';
 
 const MAX_ROWS = 8;
 
@@ -56,6 +56,10 @@ export const detail = defineDetail({
     setting: node.params.reads === 'log' ? 'tails the log' : 'empties the outbox',
     said: NO_NUMBER,
   }),
+  period: (seen) => {
+    const order = seen.node.params.reads === 'log' ? undefined : ordersSeen(seen).followed;
+    return order?.hasEvent && !order.waits ? orderPeriod(order) : undefined;
+  },
   lasting: {
     steps: stepsOf,
     stepsRepeats: (seen) => (seen.shows.includes('stepsRepeats') ? stepsOf(seen) : null),

@@ -1,6 +1,6 @@
 /** The detail view of a coordinator: the records of one partition that count as done. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
-import { NO_NUMBER, noteOver, type LogRow } from '../../serving/details/log';
+import { noteOver, type LogRow } from '../../serving/details/log';
 import { GROUP_COORDINATOR } from '../kinds';
 import {
   entriesOf,
@@ -43,7 +43,7 @@ export const detail = defineDetail({
     const lag = lagOf(seen.state, seen.nowUs);
     return {
       setting: moment ? `the committed offset ${moment}` : 'group coordinator: stores the offsets',
-      said: Number.isNaN(lag) ? NO_NUMBER : { value: lag, says: 'total lag' },
+      said: { value: Number.isNaN(lag) ? '–' : lag, says: 'total lag' },
     };
   },
   lasting: { committed: (seen: Watched) => logOf(partitionSeen(seen), committedRow) },

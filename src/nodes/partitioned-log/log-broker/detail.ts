@@ -28,7 +28,7 @@ function records(seen: Watched): LogRows | null {
   );
   return logOf(followed, (one) => [
     {
-      name: 'the log',
+      name: `partition ${one.partition}`,
       entries: [
         ...entriesOf(
           one,

@@ -1,7 +1,9 @@
 /** The detail view of the results: the phone of the customer whose order is one record. */
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { sentOf } from '../../serving/details/sent';
 import { RESULTS } from '../kinds';
+import type { EffectBody } from '../messages';
 import { partitionSeen } from '../partition-seen';
 
 function screen(seen: Watched): Screen {
@@ -9,7 +11,12 @@ function screen(seen: Watched): Screen {
   const empty = { is: 'screen', title: 'Your order', of: '', who: 'one customer' } as const;
   if (!one || one.followed < 0) return { ...empty, items: [] };
   const { followed: at, reader, done, committed, next } = one;
-  const order = { form: 'value', text: `Order ${at}`, end: 'in the log', state: 'good' } as const;
+  const order = {
+    form: 'value',
+    text: `Order ${at}`,
+    end: `in partition ${one.partition}`,
+    state: 'good',
+  } as const;
   const by = [
     ...(at < done ? [reader] : []),
     ...(next && at >= committed && at < next.done ? [next.reader] : []),
@@ -40,4 +47,15 @@ function follows(seen: Watched): string | undefined {
   return one && `an order of partition ${one.partition}`;
 }
 
-export const detail = defineDetail({ kind: RESULTS, lasting: { screen }, follows });
+/** The change of readers, or else the partition's last effect. */
+function period(seen: Watched): Period | undefined {
+  const { next, partition } = partitionSeen(seen) ?? {};
+  const effect = sentOf(seen).findLast(
+    ({ message: { type, body }, fate }) =>
+      type === 'effect' && !fate && (body as EffectBody).partition === partition,
+  );
+  const atUs = next?.sinceUs ?? effect?.arrivedUs;
+  return atUs === undefined ? undefined : { fromUs: atUs, untilUs: atUs };
+}
+
+export const detail = defineDetail({ kind: RESULTS, lasting: { screen }, follows, period });

@@ -39,7 +39,7 @@ function charges(seen: Watched): LogList | null {
     entries,
     total: Math.round(seen.count('charges', seen.nowUs)) - Math.min(2, own.length),
     empty: 'no charge yet',
-    said: { value, says: 'double charges', stress: value > 0 ? 'hurts' : 'calm' },
+    said: { value, says: 'double charges so far', stress: value > 0 ? 'hurts' : 'calm' },
     most: LISTED,
   };
 }

@@ -1,9 +1,17 @@
 /** The detail view of paying clients: the statement of one customer, and that customer's messages. */
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { counted, lasting, euros } from '../../serving/phrases';
-import { followedIn, paymentsSeen, paymentWords, ROWS, shortKey, type SeenPayment } from '../payments-seen';
+import {
+  followedIn,
+  paymentPeriod,
+  paymentsSeen,
+  paymentWords,
+  ROWS,
+  shortKey,
+  type SeenPayment,
+} from '../payments-seen';
 
 type Clients = Watched<{ users: number }>;
 
@@ -87,4 +95,9 @@ function follows(seen: Clients): string | undefined {
   return one && paymentWords(one);
 }
 
-export const detail = defineDetail({ kind: 'order-client', lasting: { screen }, follows, arrows });
+function period(seen: Clients): Period | undefined {
+  const one = followedOf(seen);
+  return one && paymentPeriod(seen, one);
+}
+
+export const detail = defineDetail({ kind: 'order-client', lasting: { screen }, follows, period, arrows });

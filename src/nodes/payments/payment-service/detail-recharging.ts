@@ -1,11 +1,11 @@
 /** Auto-recharge as cards show it: the steps of one use, and the statement of its customer. */
 import type { Sent as Typed } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
-import type { Lent, Watched } from '../../serving/details/contract';
+import type { Lent, Period, Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { answerOf, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
+import { answerOf, hasFailed, keyOf, periodOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
 import { keyWord, type Slot, type Slots } from '../../serving/details/slots';
 import { counted, euros, lasting } from '../../serving/phrases';
 import { booksOf, followedIn, isImpacted } from '../books-seen';
@@ -104,6 +104,11 @@ export function recharge(seen: Billing): Slots | null {
     { id: 'write', title: 'Write the balance', short: 'Write', ...step(writeStep) },
   ];
   return { is: 'slots', slots, more: 0, isChain: true };
+}
+
+export function rechargePeriod(seen: Watched): Period | undefined {
+  const use = caseOf(seen)?.use;
+  return use && periodOf(use);
 }
 
 export function rechargeHead(seen: Billing): Omit<CardDetail, 'widgets'> {

@@ -14,6 +14,7 @@ import {
   followedIn,
   LEVELS,
   LISTED,
+  paymentPeriod,
   paymentsSeen,
   paymentWords,
   ROWS,
@@ -21,7 +22,7 @@ import {
   type SeenPayment,
 } from '../payments-seen';
 import type { PaymentServiceState, ServiceContext } from './index';
-import { recharge, rechargeArrows, rechargeHead, statement } from './detail-recharging';
+import { recharge, rechargeArrows, rechargeHead, rechargePeriod, statement } from './detail-recharging';
 
 type Service = Watched<ServiceContext['params']>;
 
@@ -146,7 +147,7 @@ function follows(seen: Watched): string | undefined {
 
 function period(seen: Watched): Period | undefined {
   const one = abandoned(seen);
-  return one && { fromUs: one.sinceUs, untilUs: one.legs.at(-1)?.sentUs };
+  return one ? paymentPeriod(seen, one) : rechargePeriod(seen);
 }
 
 export const detail = defineDetail<PaymentServiceState, ServiceContext['params']>({

@@ -4,7 +4,15 @@ import { defineDetail } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { listed } from '../../serving/phrases';
 import { STORE_CLIENT } from '../kinds';
-import { followedRead, isUnanswered, KEY, wordsFor, type Answered, type SeenRead } from '../read-seen';
+import {
+  followedRead,
+  isUnanswered,
+  KEY,
+  readPeriod,
+  wordsFor,
+  type Answered,
+  type SeenRead,
+} from '../read-seen';
 import {
   askedScreen,
   followedWrite,
@@ -110,6 +118,6 @@ export const detail = defineDetail({
     refusal: (seen: Clients) => (seen.shows.includes('refusal') ? screen(seen) : null),
   },
   follows,
-  period: sidePeriod,
+  period: (seen: Clients) => (sidedServer(seen) ? sidePeriod(seen) : readPeriod(seen)),
   arrows,
 });

@@ -2,6 +2,7 @@
 import { US_PER_MS } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/log';
+import { knownSinceUs } from '../../serving/details/sent';
 import { triesOf, type Lanes } from '../../serving/details/tries';
 import { lasting } from '../../serving/phrases';
 import { NAME_SERVICE } from '../kinds';
@@ -21,8 +22,8 @@ function healthOf({ state }: Names, id: string): Lanes['rows'][number]['note'] {
 }
 
 function checks(seen: Names): Lanes {
-  const { node, state, nowUs, secondUs, recent } = seen;
-  const spanUs = Math.max(1, Math.min(SPAN_SEC * secondUs, nowUs - (recent().at(0)?.atUs ?? 0)));
+  const { node, state, nowUs, secondUs } = seen;
+  const spanUs = Math.max(1, Math.min(SPAN_SEC * secondUs, nowUs - knownSinceUs(seen)));
   const sent = triesOf(
     seen,
     ({ from, type, sentAtUs }) => from === node.id && type === 'regionCheck' && sentAtUs > nowUs - spanUs,

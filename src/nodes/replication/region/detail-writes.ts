@@ -53,7 +53,7 @@ function commitSteps(seen: Region): Omit<LogEntry, 'at'>[] {
     ];
   const waitMs = Math.round(mean('waitsForReplicasMs'));
   return [
-    { text, end: waitMs > 0 ? `${waitMs} ms` : '', state: 'waits' },
+    { text, end: Number.isNaN(waitMs) ? '–' : `${waitMs} ms`, state: 'waits' },
     { text: reply, state: 'settled' },
   ];
 }

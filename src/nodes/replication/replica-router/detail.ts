@@ -2,11 +2,19 @@
 import { entryAt, type Entry } from '../../../patterns/replication/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { operationItem } from '../../serving/details/asked-operation';
-import { defineDetail, type Watched } from '../../serving/details/contract';
-import { isGone } from '../../serving/details/items';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import { areConnected } from '../../serving/details/reach';
 import { valueWords, type Screen, type ScreenItem } from '../../serving/details/screen';
-import { answerOf, keyOf, sentOf, type Sent } from '../../serving/details/sent';
+import {
+  answerOf,
+  followedAmong,
+  hasFailed,
+  keyOf,
+  periodOf,
+  sentOf,
+  tripOf,
+  type Sent,
+} from '../../serving/details/sent';
 import { counted, lasting } from '../../serving/phrases';
 import { acksOf, type BlockedWrite } from '../acks';
 import { copiesOf, entriesOf, numberOf, type Copies, type Copy } from '../copies-seen';
@@ -61,10 +69,18 @@ function outcomeOf(seen: Router, copies: Copies, saved: Saved): Pick<Screen, 'it
   return { items: [first], verdict: { text, stress: length > 1 ? 'calm' : 'warns' } };
 }
 
+function followedRequest(seen: Router): Sent | undefined {
+  const own = sentOf(seen).filter(({ message: { to, role } }) => to === seen.node.id && role === 'request');
+  return followedAmong(seen, own);
+}
+
+/** A write that is simply saved gives way to a followed request that has failed. */
 function caseOf(seen: Router): Example | undefined {
-  const copies = copiesOf(seen.world, seen.params.replicas);
+  const [copies, request] = [copiesOf(seen.world, seen.params.replicas), followedRequest(seen)];
   const write = copies && followedWrite(seen, copies);
-  return write ? { copies, write, number: numberOf(copies, write.copy, write.entry) } : undefined;
+  if (!write) return undefined;
+  if (request && hasFailed(request) && 'toldUs' in write && write.copy === copies.primary) return undefined;
+  return { copies, write, number: numberOf(copies, write.copy, write.entry) };
 }
 
 function contentOf(seen: Router, { copies, write, number }: Example): Pick<Screen, 'items' | 'verdict'> {
@@ -88,34 +104,27 @@ function contentOf(seen: Router, { copies, write, number }: Example): Pick<Scree
 
 /** Tells whether a client had the ack of a newer version before a read began. */
 function isStale(seen: Router, read: Sent, { version }: ReplicaAnswer): boolean {
-  return sentOf(seen).some((write) => {
-    const { message, reply } = write;
-    return (
-      message.type === 'write' &&
+  return sentOf(seen).some(
+    (write) =>
+      write.message.type === 'write' &&
       keyOf(write) === keyOf(read) &&
-      seen.named(message.to).at(0)?.params.replicas === seen.params.replicas &&
-      reply?.message.status === 'completed' &&
-      (reply.arrivedUs ?? Infinity) <= read.message.sentAtUs &&
-      (reply.message.body as ReplicaAnswer).version > version
-    );
-  });
+      seen.named(write.message.to).at(0)?.params.replicas === seen.params.replicas &&
+      write.outcome === 'answer' &&
+      (write.endedUs ?? Infinity) <= read.message.sentAtUs &&
+      (answerOf(write)?.body as ReplicaAnswer).version > version,
+  );
 }
 
-/** The request that the user follows, unless it is a saved write. */
+/** The followed request, unless it is a saved write. */
 function askedItems(seen: Router): ScreenItem[] {
-  if (seen.asked === undefined) return [];
-  const hops = sentOf(seen).filter(({ message }) => message.request === seen.asked);
-  const own = hops.findLast(({ message }) => message.to === seen.node.id && message.role === 'request');
+  const own = followedRequest(seen);
   if (!own) return [];
-  const { type } = own.message;
-  const response = own.reply?.arrivedUs === undefined ? undefined : own.reply.message;
-  if (!response && !isGone(own.message, seen.nowUs)) return [operationItem(type, 'pending', '')];
+  const [{ type }, response] = [own.message, answerOf(own)];
+  if (!own.outcome) return [operationItem(type, 'pending', '')];
   if (response?.status !== 'completed')
-    return [
-      operationItem(type, type === 'read' || response?.status === 'rejected' ? 'failed' : 'unknown', ''),
-    ];
+    return [operationItem(type, type === 'read' || own.outcome === 'refused' ? 'failed' : 'unknown', '')];
   const copies = copiesOf(seen.world, seen.params.replicas);
-  const copy = copies?.all.find(({ id }) => id === hops.at(-1)?.message.to);
+  const copy = copies?.all.find(({ id }) => id === tripOf(seen, own).at(-1)?.message.to);
   const answer = response.body as ReplicaAnswer;
   const number = copies && copy ? numberOf(copies, copy, answer) : answer.index;
   const item = operationItem(type, 'ok', number > 0 ? valueWords(seen.names, number) : 'nothing');
@@ -200,4 +209,13 @@ function follows(seen: Router): string | undefined {
   return one && valueWords(seen.names, one.number);
 }
 
-export const detail = defineDetail({ kind: 'replica-router', lasting: { screen }, follows, arrows });
+/** After a failover the phone tells what the new primary has now. */
+function period(seen: Router): Period | undefined {
+  const [one, request] = [caseOf(seen), followedRequest(seen)];
+  if (!one) return request && periodOf(request);
+  const { write, copies } = one;
+  if (!('toldUs' in write) || write.copy !== copies.primary) return undefined;
+  return { fromUs: write.askedUs, untilUs: write.toldUs };
+}
+
+export const detail = defineDetail({ kind: 'replica-router', lasting: { screen }, follows, period, arrows });

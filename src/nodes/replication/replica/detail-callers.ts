@@ -64,20 +64,18 @@ function callArrow({ node, names }: Watched, { to, isRefused, count, eachUs }: C
   };
 }
 
-/** What each source has sent in the last second. */
+/** The rate at which each source sends. */
 function sourceArrows(seen: Watched): Arrow[] {
-  const { node, world, nowUs, secondUs } = seen;
-  const asked = sentOf(seen).filter(
-    ({ message }) => message.to === node.id && message.sentAtUs > nowUs - secondUs,
-  );
+  const { node, world } = seen;
   return world.nodes
     .filter(({ params }) => params.to === node.id)
     .flatMap(({ id, params }): Arrow[] => {
       const ends = { from: id, to: node.id };
       if (params.ratePerSec === 0) return [{ ...ends, text: 'paused', look: 'refused', fate: 'turned-back' }];
-      const own = asked.filter(({ message }) => message.from === id);
-      const who = own.length > 0 ? senderOf(clientFields(own[0].message), world.nodes)?.who : undefined;
-      return [{ ...ends, text: `${counted(own.length, 'request')}/s|${own.length}/s`, look: 'asks', who }];
+      const last = sentOf(seen).findLast(({ message }) => message.from === id);
+      const who = last && senderOf(clientFields(last.message), world.nodes)?.who;
+      const rate = Math.round(seen.rate(`${id}.requests.arrived`));
+      return [{ ...ends, text: `${counted(rate, 'request')}/s|${rate}/s`, look: 'asks', who }];
     });
 }
 

@@ -89,8 +89,9 @@ export function forkHead(
   const role =
     pair?.own === pair?.copies.primary ? 'primary' : pair && tailOf(pair.own) > 0 ? 'old primary' : 'replica';
   // The load tells a primary that is slow from one that is far away.
-  const busy = Math.round((100 * (seen.mean('busyWorkers') || 0)) / seen.params.workers);
-  return { setting: role, said: role === 'primary' ? { value: `${busy} %`, says: 'busy' } : NO_NUMBER };
+  const busy = Math.round((100 * seen.mean('busyWorkers')) / seen.params.workers);
+  const value = Number.isNaN(busy) ? '–' : `${busy} %`;
+  return { setting: role, said: role === 'primary' ? { value, says: 'busy' } : NO_NUMBER };
 }
 
 /** The copies that the primary sends. */

@@ -1,7 +1,7 @@
 /**
  * The detail view of a shard: its load, and those of the last requests that came to it. All shards share their columns.
  */
-import { diskOf, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import { diskOf, US_PER_MS } from '../../../kernel/index';
 import { keepsOrder, sayPart, type Move } from '../../../patterns/sharding/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
@@ -35,9 +35,6 @@ function moveSlot({ node }: Watched, { transfer: { from, to }, copied, total }: 
   const progress = total > 0 && { life: done / total, lifeLabel: `${done} of ${total}` };
   return { id: 'move', title, short, state: 'loading', isWide: true, ...progress };
 }
-
-/** Over one second, because a longer mean hides a hot spot that moves from shard to shard. */
-const arrivalRate = ({ count }: Watched): number => count('requests.arrived', US_PER_S);
 
 function slotOf(seen: Watched<Params>, one: Routed): Slot {
   const { request: id, type, key, ends } = one;
@@ -76,20 +73,20 @@ function requests(seen: Watched<Params>): Slots {
   );
   const move = moveOf(seen);
   if (move) return { is: 'slots', slots: [moveSlot(seen, move), ...slots], more: 0 };
-  const [reach, limit] = [arrivalRate(seen), capacityOf(seen)];
+  const [reach, limit] = [seen.rate('requests.arrived'), capacityOf(seen)];
   return {
     is: 'slots',
     slots,
     more: 0,
     columns: ROUTED_SHOWN,
-    funnel: { reach, passed: Math.min(reach, limit), limit, overSec: 1 },
+    funnel: { reach, passed: Math.min(reach, limit), limit, overSec: seen.windowSec },
   };
 }
 
 function head(seen: Seen<ShardState, Params>): Pick<CardDetail, 'setting' | 'said'> {
   const { state, params, count, secondUs } = seen;
   const setting = partOf(seen) || 'owns no keys';
-  const says = arrivalRate(seen) > capacityOf(seen) ? 'overloaded' : 'has a backlog';
+  const says = seen.rate('requests.arrived') > capacityOf(seen) ? 'overloaded' : 'has a backlog';
   if (waitingCount(state.station) > params.queueCapacity / 2)
     return { setting, said: { value: '', says, stress: 'hurts' } };
   const isIdle = !moveOf(seen) && count('requests.arrived', 2 * secondUs) === 0;

@@ -52,6 +52,8 @@ function followed(seen: Watched<Params>): Transfer | undefined {
   if (isIdle(seen) || seen.shows.includes('layout')) return undefined;
   const all = transfersOf(seen);
   const own = all.get(node.id)?.last ?? [];
+  const asked = own.find(({ request }) => request === seen.followed);
+  if (asked) return asked;
   const lists = seen.world.nodes
     .flatMap(({ kind, params }) => (kind === TASK_CLIENT ? seen.named(String(params.databases)) : []))
     .flatMap(({ id }) => all.get(id) ?? [])

@@ -1,8 +1,10 @@
 /** The detail view of the application: the round trips of recent tasks, one item for each. */
 import { TASKS } from '../../../patterns/access-paths/index';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
-import type { List, Slots } from '../../serving/details/slots';
+import { outcomesOf } from '../../serving/details/outcomes';
+import { areConnected } from '../../serving/details/reach';
+import { ago, type List, type Slots } from '../../serving/details/slots';
 import { counted, lasting } from '../../serving/phrases';
 import { exampleOf, type Example } from '../examples';
 import { TASK_CLIENT } from '../kinds';
@@ -28,11 +30,30 @@ const WORKLOADS = {
   fields: ['city', 'update'],
 } as const;
 
-function roundTripsOf(title: string, example?: Example): List {
+type Row = { title: string; database: string; example?: Example };
+
+/** With one database a row for each task; with several, one task on each. */
+function rowsOf({ world, named, params }: App): Row[] {
+  const databases = named(params.databases).map(({ id }) => id);
+  const tasks: readonly Job['task'][] = WORKLOADS[params.workload];
+  return databases.flatMap((database) =>
+    (databases.length > 1 ? tasks.slice(0, 1) : tasks).map((task) => ({
+      title: databases.length > 1 ? database : TITLES[task],
+      database,
+      example: exampleOf(world, database, task),
+    })),
+  );
+}
+
+/** Some tasks can fail while others succeed, so each row ages by itself. */
+function roundTripsOf({ node, world, window, nowUs }: App, { title, database, example }: Row): List {
   if (!example) return { title, note: 'none yet', items: [] };
   const { queries, rows, startedAtUs, endedAtUs } = example;
-  const note = `${counted(rows, 'row')}, ${lasting(endedAtUs - startedAtUs)}`;
-  return { title, note, items: queries.map((text) => ({ text, look: 'asks' })) };
+  const isOld = endedAtUs < window.fromUs || !areConnected(world, node.id, database);
+  const note = isOld
+    ? ago(nowUs - endedAtUs)
+    : `${counted(rows, 'row')}, ${lasting(endedAtUs - startedAtUs)}`;
+  return { title, note, items: queries.map((text) => ({ text, look: isOld ? 'dim' : 'asks' })) };
 }
 
 function resultOf({ post, newest, found, isMissed }: Example): List[] {
@@ -48,27 +69,28 @@ function resultOf({ post, newest, found, isMissed }: Example): List[] {
   ];
 }
 
-/** With one database a list for each task; with several, one task on each. */
-function listsOf({ world, named, params }: App): List[] {
-  const databases = named(params.databases).map(({ id }) => id);
-  const tasks: readonly Job['task'][] = WORKLOADS[params.workload];
-  const [task] = tasks;
-  if (databases.length !== 1) return databases.map((id) => roundTripsOf(id, exampleOf(world, id, task)));
-  if (task !== 'text')
-    return tasks.map((one) => roundTripsOf(TITLES[one], exampleOf(world, databases[0], one)));
-  const example = exampleOf(world, databases[0], task);
-  return [roundTripsOf(TITLES.text, example), ...(example ? resultOf(example) : [])];
+function trips(seen: App): Slots {
+  const rows = rowsOf(seen);
+  const search = rows.length === 1 && seen.params.workload === 'text' && rows[0].example;
+  const lists = [...rows.map((row) => roundTripsOf(seen, row)), ...(search ? resultOf(search) : [])];
+  return { is: 'slots', slots: [], more: 0, lists };
 }
 
-function trips(seen: App): Slots {
-  return { is: 'slots', slots: [], more: 0, lists: listsOf(seen) };
+function period(seen: App): Period | undefined {
+  const examples = rowsOf(seen).flatMap(({ example }) => example ?? []);
+  const newest = examples.sort((a, b) => a.endedAtUs - b.endedAtUs).at(-1);
+  return newest && { fromUs: newest.startedAtUs, untilUs: newest.endedAtUs };
 }
 
 export const detail = defineDetail<TaskClientState, App['params']>({
   kind: TASK_CLIENT,
-  head: ({ named, params: { databases, workload } }) => ({
-    setting: `round trips of ${named(databases).length === 1 || workload === 'text' ? 'tasks that succeeded' : TITLES[WORKLOADS[workload][0]].toLowerCase()}`,
-    said: NO_NUMBER,
-  }),
+  head: (seen) => {
+    const [{ databases, workload }, { title, stress }] = [seen.params, outcomesOf(seen)];
+    return {
+      setting: `round trips of ${seen.named(databases).length === 1 || workload === 'text' ? 'tasks that succeeded' : TITLES[WORKLOADS[workload][0]].toLowerCase()}`,
+      said: stress === 'hurts' ? { value: '', says: title, stress } : NO_NUMBER,
+    };
+  },
   parts: { trips },
+  period,
 });
