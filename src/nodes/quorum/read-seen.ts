@@ -3,7 +3,7 @@ import { diskOf, isGood, logItem, stateOf, type SeenNode, type Sent } from '../.
 import { includes, type Rule, type Version } from '../../patterns/quorum/index';
 import type { Names, Period, Watched } from '../serving/details/contract';
 import { valueWords } from '../serving/details/screen';
-import { sentOf } from '../serving/details/sent';
+import { followedAmong, sentOf } from '../serving/details/sent';
 import { askedOperation } from './asked-seen';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import type { QuorumMessages } from './messages';
@@ -216,7 +216,7 @@ function candidatesOf(seen: Watched, answered: readonly Answered[], reader: stri
 }
 
 /**
- * A read of siblings, a stale read, or else any; for the part `refusal` one that failed. It is one of the watched
+ * A read of siblings, a stale read, or else any; one that failed if the followed read has, or for `refusal`. It is one of the watched
  * client, or else of the first.
  */
 export function followedRead(seen: Watched): SeenRead | undefined {
@@ -236,9 +236,15 @@ export function followedRead(seen: Watched): SeenRead | undefined {
   const isDirect = (one?: Answered): boolean => one?.client === reader && one.replicas.includes(one.server);
   const isAtHolder = ({ read }: SeenRead): boolean => quorums.holders.includes(read.server);
   const good = all.filter(({ read }) => !read.hasFailed);
+  const isFailing = followedAmong(
+    seen,
+    sentOf(seen).filter((one) => one.message.type === 'read' && one.outcome && one.outcome !== 'answer'),
+  );
   const some = [
     all.filter(({ read }) => read.request === seen.followed),
-    seen.shows.includes('refusal') ? all.filter((one) => one.read.hasFailed && isAtHolder(one)) : [],
+    isFailing || seen.shows.includes('refusal')
+      ? all.filter((one) => one.read.hasFailed && isAtHolder(one))
+      : [],
     good.filter(({ read }) => quorums.rule !== 'lastWriteWins' && read.versions.length > 1),
     good.filter(({ isStale }) => isStale),
     good.filter(({ missesWrite }) => missesWrite),

@@ -24,26 +24,28 @@ const SETTLED_SEC = 0.5;
 /** In real seconds. Older requests would pass for traffic that has stopped. */
 const OLDEST_SEC = 3;
 
-/** Requests that followed each other, the oldest first. */
+/** Requests that followed each other, the oldest first. The followed request takes the place of the first. */
 export function lastRouted(seen: Watched): Routed[] {
-  const { world, nowUs, secondUs } = seen;
+  const { world, nowUs, secondUs, followed } = seen;
   const shards = new Set(world.nodes.flatMap(({ id, kind }) => (kind === SHARD ? id : [])));
   const untilUs = Math.floor(nowUs / secondUs - SETTLED_SEC) * secondUs + (SETTLED_SEC * secondUs) / 2;
   const all = new Map<number, Routed>();
   for (const { message, reply, fate } of sentOf(seen)) {
     const { request, role, type, to, body, sentAtUs } = message;
-    if (role !== 'request' || !shards.has(to) || sentAtUs < nowUs - OLDEST_SEC * secondUs) continue;
-    if (!['read', 'write', 'scan'].includes(type)) continue;
+    if (role !== 'request' || !shards.has(to) || !['read', 'write', 'scan'].includes(type)) continue;
+    const isInTime =
+      sentAtUs >= nowUs - OLDEST_SEC * secondUs && (sentAtUs <= untilUs || all.size < ROUTED_SHOWN);
     const asked = (body ?? {}) as Partial<KeysBody & ScanBody>;
     const key = asked.keys?.[0] ?? asked.from;
-    if (!all.has(request) && (sentAtUs <= untilUs || all.size < ROUTED_SHOWN) && key !== undefined) {
+    if (!all.has(request) && (isInTime || request === followed) && key !== undefined) {
       const span = (asked.to ?? key + 1) - key;
       all.set(request, { request, type, key, span, ends: new Map(), missed: new Set() });
     }
     all.get(request)?.ends.set(to, reply ? (reply.message.status ?? 'completed') : null);
     all.get(request)?.missed[fate === 'lost' ? 'add' : 'delete'](to);
   }
-  return [...all.values()].slice(-ROUTED_SHOWN);
+  const [last, own] = [[...all.values()].slice(-ROUTED_SHOWN), all.get(followed ?? -1)];
+  return own && !last.includes(own) ? [own, ...last.slice(1)] : last;
 }
 
 /** The shards that have refused a request. */

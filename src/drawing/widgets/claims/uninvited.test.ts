@@ -84,6 +84,7 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
         expect(words(id)).not.toMatch(new RegExp(`"(?!${id})c\\d |by c\\d`));
       if (count('results.skipped') === 0) expect(words('consumers')).not.toMatch(/\d records? skipped/);
       const partition = Number(cards.results?.follows?.split(' ').at(-1));
+      for (const id of ['brokers', 'results']) expect(words(id)).toContain(`partition ${partition}"`);
       const end = diskOf(node(target), LOG_BROKER)?.logs[partition].end ?? Infinity;
       expect(entries(target).filter(({ at }) => at >= end)).toEqual([]);
     },

@@ -74,17 +74,9 @@ function loadArrows(seen: Watched, read: Sent, trip: readonly Sent[]): Arrow[] {
   if (reply?.message.status === 'rejected')
     return [{ ...asked, look: 'wrong', fate: 'turned-back', note: 'the queue is full|rejected' }];
   if (!reply) return [own ? asked : { ...asked, note: 'by the lock holder|one for all' }];
-  const isGood = reply.message.status === 'completed';
-  return [
-    asked,
-    {
-      from: to,
-      to: from,
-      text: isGood ? name : 'error',
-      look: isGood ? 'answers' : 'wrong',
-      fate: reply.fate,
-    },
-  ];
+  const back = { from: to, to: from, fate: reply.fate };
+  if (reply.message.status !== 'completed') return [asked, { ...back, text: 'error', look: 'wrong' }];
+  return [asked, { ...back, text: name, look: 'answers' }];
 }
 
 /** The loads in progress that are not one reader's own: one for each server under single flight, or those in the background. */
@@ -100,32 +92,16 @@ function sharedLoadArrows(seen: Watched, key: number): Arrow[] {
         (one) => one.message.from === node.id && one.message.type === 'read' && keyOf(one) === task.key,
       );
     if (!task || !load) return [];
-    if (task.reason !== 'warmUp' && load.reply?.message.status === 'completed')
-      return [
-        {
-          from: load.message.to,
-          to: node.id,
-          text: keyWord(seen, key),
-          look: 'answers',
-          fate: load.reply.fate,
-        },
-      ];
+    const [{ from, to, sentAtUs }, { reply, fate }] = [load.message, load];
+    if (task.reason !== 'warmUp' && reply?.message.status === 'completed')
+      return [{ from: to, to: from, text: keyWord(seen, key), look: 'answers', fate: reply.fate }];
     const words = {
       request: { text: `${node.id}: one load|load` },
       renewal: { text: `reload ${keyWord(seen, key)}|reload`, note: 'in the background|background' },
       warmUp: { text: `preload ${counted(warming, 'key')}|preload` },
     }[task.reason];
-    return [
-      {
-        ...words,
-        ...(task.reason === 'renewal' && load.fate === 'on-its-way' && { note: 'on its way' }),
-        from: node.id,
-        to: load.message.to,
-        look: 'asks',
-        fate: load.fate,
-        sentUs: load.message.sentAtUs,
-      },
-    ];
+    const progress = task.reason === 'renewal' && fate === 'on-its-way' && { note: 'on its way' };
+    return [{ ...words, ...progress, from, to, look: 'asks', fate, sentUs: sentAtUs }];
   });
   return [...new Map(arrows.map((arrow) => [arrow.text, arrow])).values()];
 }
@@ -152,10 +128,9 @@ function callsOf(seen: Watched, read: Sent): Sent[] {
 
 /** None while the traffic is stopped, and after that the first new read. */
 function followed(seen: Watched): Sent | undefined {
-  const asked = followedAmong(seen, readsOf(seen));
-  if (asked) return asked;
-  if (seen.node.trafficFactor === 0) return undefined;
   const [reads, untilUs] = [readsOf(seen), steadyUs(seen, CHOSEN)];
+  const asked = followedAmong(seen, reads);
+  if (asked || seen.node.trafficFactor === 0) return asked;
   const late = reads.filter(({ message }) => message.sentAtUs > untilUs - seen.secondUs);
   return late.findLast(({ message }) => message.sentAtUs <= untilUs) ?? late.at(0) ?? reads.at(-1);
 }

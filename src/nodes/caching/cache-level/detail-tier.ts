@@ -43,20 +43,17 @@ function depthOf(seen: Watched, node: SeenNode): number {
 
 /** A hit since the last input, in the deepest level that had one, other than the first. The most popular key comes first. */
 function followedHit(seen: Watched): Sent | undefined {
-  if (seen.asked)
-    return followedAmong(
-      seen,
-      sentOf(seen).filter(({ reply }) => bodyOf(reply?.message).hit),
-    );
+  const hits = sentOf(seen).filter((read) => bodyOf(read.reply?.message).hit);
+  if (seen.asked) return followedAmong(seen, hits);
   const untilUs = steadyUs(seen, CHOSEN);
   const depths = new Map(seen.world.nodes.map((node) => [node.id, node.params.on ? depthOf(seen, node) : 0]));
   const depth = ({ message }: Sent): number => depths.get(message.to) ?? 0;
-  return sentOf(seen)
+  return hits
     .filter(({ message }) => message.sentAtUs >= (seen.troubleUs ?? 0))
     .filter(
       ({ message: { sentAtUs } }) => sentAtUs <= untilUs && sentAtUs > untilUs - SAMPLED_SEC * seen.secondUs,
     )
-    .filter((read) => bodyOf(answerOf(read)).hit === true && depth(read) > 1)
+    .filter((read) => read.outcome === 'answer' && depth(read) > 1)
     .sort((a, b) => depth(a) - depth(b) || keyOf(b) - keyOf(a))
     .at(-1);
 }

@@ -18,6 +18,7 @@ import { LOOKUPS, type Lookups } from './state';
 
 const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
 const CANDIDATES = 6;
+const SLOW_SEC = 0.4;
 
 /**
  * Among scans it is the last read before which more other keys were read than the cache has places. That is the same read
@@ -70,7 +71,8 @@ export function reader(seen: Watched): Lent {
   }
   const example = { follows: readWords(seen, read), period: periodOf(read), arrows };
   if (answerOf(read)?.status !== 'completed') return { widgets: [phone], ...example };
-  const text = `after ${lasting((read.reply?.arrivedUs ?? 0) - read.message.sentAtUs)}`;
+  const tookUs = (read.endedUs ?? 0) - read.message.sentAtUs;
+  const text = `after ${lasting(tookUs)}`;
   const timed: Screen = {
     ...phone,
     items: [
@@ -79,7 +81,10 @@ export function reader(seen: Watched): Lent {
     ],
     verdict: load
       ? { text: 'Had to wait for the database.', stress: 'hurts' }
-      : { text: 'Gets it at once.', stress: 'calm' },
+      : {
+          text: tookUs > SLOW_SEC * seen.secondUs ? 'A hit, but a slow one.' : 'Gets it at once.',
+          stress: 'calm',
+        },
   };
   return { widgets: [timed], ...example };
 }

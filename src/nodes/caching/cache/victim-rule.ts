@@ -1,8 +1,8 @@
 /** What decides the next victim of a small cache, for its diagram. */
-import { US_PER_S } from '../../../kernel/index';
 import type { CacheState } from '../../../patterns/cache/index';
 import type { Shelf, VictimRule } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
+import { secondsLeft } from '../copies';
 import type { HeldEntry } from './state';
 
 /** An entry at the moment that is drawn. `life`: the share of its TTL that is left. */
@@ -14,8 +14,6 @@ type Ranking = { ends: Shelf['ends']; rule?: VictimRule; values?: readonly strin
 const NEXT = 'evicted next';
 const ORDINALS = ['1st', '2nd', '3rd'];
 
-const seconds = (us: number): string => `${(us / US_PER_S).toFixed(us < 9.95 * US_PER_S ? 1 : 0)} s`;
-
 /** @param entries the next victim last */
 export function rankingOf(
   { policy, ttlUs }: Pick<CacheState, 'policy' | 'ttlUs'>,
@@ -25,7 +23,7 @@ export function rankingOf(
     return {
       ends: ['just used', `idle longest: ${NEXT}`],
       rule: { by: 'recency' },
-      values: entries.map(({ idleUs }) => seconds(idleUs)),
+      values: entries.map(({ idleUs }) => secondsLeft(idleUs)),
     };
   if (policy === 'lfu') {
     const counts = entries.map(({ uses }) => uses ?? 0);
@@ -39,7 +37,7 @@ export function rankingOf(
     return {
       ends: ['most time left', NEXT],
       rule: { by: 'expiry', shares: entries.map(({ life }) => life) },
-      values: entries.map(({ leftUs }) => (leftUs < Infinity ? seconds(leftUs) : 'no TTL')),
+      values: entries.map(({ leftUs }) => (leftUs < Infinity ? secondsLeft(leftUs) : 'no TTL')),
     };
   if (policy === 'fifo')
     return {

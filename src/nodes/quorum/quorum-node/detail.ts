@@ -6,6 +6,7 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogRow, type LogRows, type LogStep } from '../../serving/details/log';
 import { areConnected } from '../../serving/details/reach';
 import type { CardDetail, Stress } from '../../serving/details/widgets';
+import { counted } from '../../serving/phrases';
 import { QUORUM_NODE } from '../kinds';
 import {
   askedWrite,
@@ -28,6 +29,9 @@ function isReached({ world, named }: Node, { server, replicas }: Answered, id: s
   return replicas.includes(id) || (areConnected(world, server, id) && !isSilent);
 }
 
+/** A killed coordinator rejects requests without asking any replica. */
+const isServerUp = ({ named }: Node, { server }: Answered): boolean => named(server).some(({ up }) => up);
+
 /** A failed request has as many loops as it needed replicas. Those that it lacked are dashed. */
 function failedLoop(seen: Node, operation: Answered): LogStep | undefined {
   const [{ type }, { id }] = [operation, seen.node];
@@ -45,7 +49,7 @@ function failedLoop(seen: Node, operation: Answered): LogStep | undefined {
 }
 
 function loopOf(seen: Node, operation: Answered | undefined, state: LogStep['state']): LogStep | undefined {
-  if (operation?.hasFailed) return failedLoop(seen, operation);
+  if (operation?.hasFailed) return isServerUp(seen, operation) ? failedLoop(seen, operation) : undefined;
   if (!operation?.replicas.includes(seen.node.id)) return undefined;
   const { type, value, versions } = operation;
   return { text: `${type} ${versions.length > 1 ? 'siblings' : wordsFor(seen.names, value)}|${type}`, state };
@@ -65,8 +69,13 @@ function minorityNote(seen: Node): LogRow['note'] {
 function noteOf(seen: Node, { read, write, failedWrite, isStale, missesWrite }: SeenRead): LogRow['note'] {
   const [{ id }, quorums] = [seen.node, quorumsOf(seen, seen.node)];
   if (read.hasFailed) {
+    if (!isServerUp(seen, read)) return undefined;
     if (read.server === id)
-      return note('warns', `a read needs ${quorums.read} replicas; it reaches too few`, 'no quorum');
+      return note(
+        'warns',
+        `a read needs ${counted(quorums.read, 'replica')}; it reaches too few`,
+        'no quorum',
+      );
     return quorums.holders.includes(id) && !isReached(seen, read, id)
       ? note('calm', `${read.server} cannot reach this replica`, 'unreachable')
       : undefined;

@@ -70,7 +70,7 @@ function outcomeOf(seen: Router, copies: Copies, saved: Saved): Pick<Screen, 'it
 }
 
 function followedRequest(seen: Router): Sent | undefined {
-  const own = sentOf(seen).filter(({ message: { to, role } }) => to === seen.node.id && role === 'request');
+  const own = sentOf(seen).filter(({ message }) => seen.members.some(({ id }) => id === message.to));
   return followedAmong(seen, own);
 }
 
