@@ -2,7 +2,6 @@
 import type { Page } from '@playwright/test';
 import {
   choose,
-  chart,
   clip,
   command,
   expect,
@@ -21,7 +20,7 @@ import {
 /** The words are on the timeline, and on the charts as a band or a line. */
 async function marks(page: Page, words: string): Promise<void> {
   await expect(clip(page, words)).toBeAttached();
-  await expect(chart(page, 'lesson').getByRole('slider')).toHaveAccessibleDescription(
+  await expect(page.locator('[data-chart]').first().getByRole('slider')).toHaveAccessibleDescription(
     new RegExp(words.replace(/[|+()]/g, '\\$&')),
   );
 }

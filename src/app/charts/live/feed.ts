@@ -1,4 +1,5 @@
 /** Keeps a row of charts up to date: with each snapshot of a playing run, and otherwise whenever a dependency changes. */
+import { isGuideLeading, useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
 import { usePinnedRun } from '../../state/run/pinned-run';
@@ -24,6 +25,7 @@ function dependencies(): readonly unknown[] {
     clips,
     marks,
     state.narration,
+    isGuideLeading(useGuide.getState()),
     step === null,
     state.life === 'running',
     comparisonRunOf(state)?.run,
@@ -78,6 +80,7 @@ export function subscribeToRow(reader: RowReader, show: (row: Row) => void): () 
     useLinkZoom,
     useSpreads,
     usePinnedRun,
+    useGuide,
   ];
   const unsubscribers = [
     ...stores.map((store) => store.subscribe(schedule)),

@@ -1,5 +1,6 @@
 /** Requests the data of a row of charts from the worker, and builds the row. */
 import type { ChartRowRequest, ChartRowData, Effect, Narration } from '../../../protocol/messages';
+import { isGuideLeading, isInTalk, useGuide } from '../../state/guide';
 import { fixOnScreen } from '../../state/resilience/on-screen';
 import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
@@ -108,7 +109,9 @@ export class RowReader {
 
   private effectAt(us: number, nowMs: number | null, narration: Narration | null): Effect | undefined {
     const { subject, charts } = this.config;
-    if (typeof charts === 'object' || subject.step || subject.first) return undefined;
+    // A tour has a text of its own in place of the narration.
+    const isInTour = isGuideLeading(useGuide.getState()) && !isInTalk(useGuide.getState());
+    if (typeof charts === 'object' || subject.step || subject.first || isInTour) return undefined;
     return this.charts.nextEffect(effectFor(subject, narration), useLab.getState().clips.length, us, nowMs);
   }
 

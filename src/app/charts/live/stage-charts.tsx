@@ -19,8 +19,9 @@ export function StageCharts({ id, addsLatency = false }: { id?: string; addsLate
   const scale = Math.max(1, (fontSize ?? 0) / MAX_FONT_PX);
   const share = `${100 / scale}%`;
   const current = useRow(useMemo(() => (id === undefined ? 'row' : { id }), [id]));
-  const charts =
-    current?.row.first.filter((chart, i) => i < 2 || (addsLatency && chart.id === 'latency')) ?? [];
+  const all = current?.row.first ?? [];
+  const added = all[0]?.id === 'latency' ? 'throughput' : 'latency';
+  const charts = all.filter((chart, i) => i < 2 || (addsLatency && chart.id === added));
   return (
     <div
       ref={box}
