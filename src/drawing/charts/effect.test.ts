@@ -4,7 +4,6 @@ import { describeRun } from '../../frames/opened';
 import { US_PER_S } from '../../kernel/shared/time';
 import { isLong } from '../../kernel/testing/effort';
 import { loadLab } from '../../labs/index';
-import { loadLesson } from '../../labs/lessons';
 import { sessionOf } from '../../labs/testing/runs';
 import { everyNth } from '../../labs/testing/sample';
 import { randomTrial, variantRuns, type VariantRun } from '../../labs/testing/variant-trials';
@@ -148,7 +147,7 @@ it.each([
   const lab = (await loadLab('load-balancing')) ?? expect.fail('no lab');
   const session = sessionOf(lab, { inputs: [`2s ${fault}`, `4s ${heal}`] });
   session.advance(6 * US_PER_S);
-  const { faults } = rowOf(rowInputAt(session, lab, subjectOf(lab, await loadLesson(lab.id), null))).frame;
+  const { faults } = rowOf(rowInputAt(session, lab, subjectOf(lab, null, null))).frame;
   expect(faults.map(({ fromUs, toUs }) => [fromUs / US_PER_S, toUs / US_PER_S])).toEqual([
     [2, 4],
     [4, 4],
