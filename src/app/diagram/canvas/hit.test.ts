@@ -7,7 +7,7 @@ import { nearestMessage, menuPosition, selectionAt } from './hit';
 import { makeScene } from '../../../drawing/diagram/scene';
 import { linkCurve } from '../../../drawing/testing/link-curve';
 
-const run: { frames: { latest: unknown } } = controller;
+const run: { frames: { drawn: unknown } } = controller;
 
 const links = [
   { from: 'a', to: 'b' },

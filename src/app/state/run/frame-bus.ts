@@ -23,7 +23,7 @@ export class FrameBus {
   emit(frame: Frame): void {
     this.latest = frame;
     this.held.push(frame);
-    if (!this.held[0].hasStateChange || this.held.length > MAX_HELD_FRAMES) this.release();
+    if (!this.held[0]?.hasStateChange || this.held.length > MAX_HELD_FRAMES) this.release();
   }
 
   /** Passes on the held frames, up to the first change of state after the snapshot that is now on screen. */
