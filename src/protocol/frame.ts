@@ -69,6 +69,8 @@ export interface Frame {
   isSnapshot: boolean;
   /** A state, term or lifecycle has changed since the previous snapshot. The frame is not drawn before that change. */
   hasStateChange: boolean;
+  /** The window of the last snapshot's rates, which the charts name. */
+  window: { fromUs: number; toUs: number };
   /** The node summaries that have changed. */
   summaries: SummaryView[];
   /** The time of the next event; Infinity when there is none. */

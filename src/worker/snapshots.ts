@@ -5,8 +5,9 @@
 import type { Frame } from '../protocol/messages';
 import { viewOfSummary, type SummaryView } from '../run/cards/summaries';
 import { clipsOf, type Branch } from '../run/shared/log';
+import { headlineSpan } from '../run/metrics/signals';
 import type { Session } from '../run/session';
-import type { ChartContext } from '../scenario/lab/signals';
+import { gridAt, type ChartContext } from '../scenario/lab/signals';
 import type { Narrator } from './narrator';
 import { MODULES } from './parts';
 
@@ -23,6 +24,7 @@ type SnapshotFields = Pick<
   Frame,
   | 'isSnapshot'
   | 'hasStateChange'
+  | 'window'
   | 'summaries'
   | 'marks'
   | 'marksFrom'
@@ -36,6 +38,7 @@ export class SnapshotWriter {
   private readonly session: Session;
   private readonly onNarrationLoaded: () => void;
   private last = { atMs: -Infinity, events: 0, tokens: MAX_TOKENS };
+  private window: Frame['window'] = { fromUs: 0, toUs: 1 };
   private readonly sentSummaries = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
@@ -70,13 +73,22 @@ export class SnapshotWriter {
     const tokens = Math.min(MAX_TOKENS, last.tokens + refill);
     if (!isDue && !(hasStateChange && tokens >= 1)) {
       const history = { marks: [], marksFrom: this.sentMarks.count, clips: null, log: null };
-      return { isSnapshot: false, hasStateChange, summaries: [], ...history, refusals: [] };
+      return {
+        isSnapshot: false,
+        hasStateChange,
+        window: this.window,
+        summaries: [],
+        ...history,
+        refusals: [],
+      };
     }
     this.last = { atMs: nowMs, events: session.sim.world.events, tokens: Math.max(0, tokens - 1) };
+    this.window = headlineSpan(session, gridAt(charts.step, session.playheadUs));
     const narration = this.narration(nowMs, charts);
     return {
       isSnapshot: true,
       hasStateChange,
+      window: this.window,
       summaries: this.changedSummaries(charts),
       ...this.newHistory(),
       refusals: session.refusals.take().map(({ sentence }) => sentence),

@@ -1,9 +1,9 @@
-/** Computes each link's message rate from its cumulative counters, over a sliding window of simulated time. */
-import { LINK_FRAME_STRIDE, type Traffic } from '../../../protocol/messages';
+/** Computes each link's message rate from its cumulative counters, over the window that the charts name. */
+import { LINK_FRAME_STRIDE, type Frame, type Traffic } from '../../../protocol/messages';
 
 const US_PER_S = 1_000_000;
-/** A link with few messages takes a longer window, so that its rate is steady. */
-const WINDOW = { messages: 20, minUs: US_PER_S, maxUs: 5 * US_PER_S };
+/** The charts' window begins at most this long ago. */
+const KEPT_US = 6 * US_PER_S;
 /** Bounds the number of samples in slow motion. */
 const MIN_SAMPLE_GAP_US = 50_000;
 
@@ -40,21 +40,20 @@ function canPrecede(earlier: Sample, { us, sent }: Sample): boolean {
 }
 
 /** Updates the rates to the time `us`. After a jump, they begin as the mean of the time that was not sampled. */
-export function measureLinks(previous: LinkRates | null, us: number, sent: Float64Array): LinkRates {
+export function measureLinks(
+  previous: LinkRates | null,
+  us: number,
+  sent: Float64Array,
+  { fromUs, toUs }: Frame['window'],
+): LinkRates {
   const now = { us, sent };
   const past = (previous?.samples ?? [])
     .filter((sample) => canPrecede(sample, now))
-    .filter((_, i, all) => (all[i + 1]?.us ?? us) > us - WINDOW.maxUs);
+    .filter((_, i, all) => (all[i + 1]?.us ?? us) > us - KEPT_US);
   const samples = [...past, now];
-  const rates = sent.map((count, counter) => {
-    if (count === 0 || us === 0) return 0;
-    const rateOver = (windowUs: number): number => {
-      const spanUs = Math.min(us, windowUs);
-      return ((count - counterAt(samples, counter, us - spanUs)) * US_PER_S) / spanUs;
-    };
-    const neededUs = (WINDOW.messages * US_PER_S) / Math.max(rateOver(us), rateOver(WINDOW.minUs));
-    return rateOver(Math.min(WINDOW.maxUs, Math.max(WINDOW.minUs, neededUs)));
-  });
+  const rates = sent.map(
+    (_, i) => ((counterAt(samples, i, toUs) - counterAt(samples, i, fromUs)) * US_PER_S) / (toUs - fromUs),
+  );
   return { samples: us - (past.at(-1)?.us ?? 0) < MIN_SAMPLE_GAP_US ? past : samples, rates };
 }
 

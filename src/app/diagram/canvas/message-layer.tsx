@@ -57,8 +57,8 @@ class Painter {
     this.repaint();
   }
 
-  private measure({ links, position }: Frame): void {
-    this.traffic = measureLinks(this.traffic, position.us, sentCounters(links));
+  private measure({ links, position, window }: Frame): void {
+    this.traffic = measureLinks(this.traffic, position.us, sentCounters(links), window);
   }
 
   /** Requests one redraw in the next animation frame. */
