@@ -18,7 +18,9 @@ it('only tail sampling draws buffered traces, and the trace of an error', () => 
 });
 
 it('front counts the errors whose trace a dead collector could not keep', () => {
-  const [up, down] = [[], ['kill collector']].map((first) => play('tail-sampling', [...first, 'kill pay']));
+  const [up, down] = [[], ['0s kill collector']].map((first) =>
+    play('tail-sampling', [...first, '0s kill pay']),
+  );
   const errors = down.count('front.requests.failed');
   expect(errors).toBeGreaterThan(0);
   expect([up, down].map((run) => run.widgets('front', 'vessel')[0].level)).toEqual([0, errors]);
