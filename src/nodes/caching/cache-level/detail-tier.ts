@@ -113,7 +113,8 @@ export function tier(seen: Watched): Lent {
   const state = stateOf(node, CACHE_LEVEL);
   if (!state) return { widgets: [] };
   const promotion = promotionAt(seen);
-  const [name, percent] = [`L${depthOf(seen, node)}`, hitPercent(seen)];
+  // An empty level gets no credit for its earlier hits.
+  const [name, percent] = [`L${depthOf(seen, node)}`, countEntries(state) > 0 ? hitPercent(seen) : '–'];
   const heading: RecordCell = promotion
     ? { text: promotion.text, look: 'key', span: GRID.columns }
     : { text: 'Of the popular keys:', look: 'plain', span: GRID.columns };

@@ -50,9 +50,7 @@ function roundTripsOf({ node, world, window, nowUs }: App, { title, database, ex
   if (!example) return { title, note: 'none yet', items: [] };
   const { queries, rows, startedAtUs, endedAtUs } = example;
   const isOld = endedAtUs < window.fromUs || !areConnected(world, node.id, database);
-  const note = isOld
-    ? ago(nowUs - endedAtUs)
-    : `${counted(rows, 'row')}, ${lasting(endedAtUs - startedAtUs)}`;
+  const note = `${counted(rows, 'row')}, ${isOld ? ago(nowUs - endedAtUs) : lasting(endedAtUs - startedAtUs)}`;
   return { title, note, items: queries.map((text) => ({ text, look: isOld ? 'dim' : 'asks' })) };
 }
 
