@@ -15,7 +15,7 @@ import { KINDS } from '../../run/narration/ranking';
 import type { Session } from '../../run/session';
 import { hasOutage } from '../../scenario/lab/signals';
 import { loadAllParts } from '../../scenario/model/parts';
-import { formatLatency, formatRate } from '../../scenario/text/signal-format';
+import { formatLatency, formatRate, STUCK_MS } from '../../scenario/text/signal-format';
 import { formatLessonNumber } from '../text/lesson-narration';
 import { effectFor } from './effect';
 import { rangeAt } from './ranges';
@@ -41,6 +41,7 @@ function numberOf(fact: Fact | Remainder): string | undefined {
   if (fact.kind === 'throughput') return formatRate(now.throughput);
   if (fact.kind === 'fallbacks') return now.fallback > 0 ? formatRate(now.fallback) : count(fact.total.count);
   const isWaiting = fact.kind === 'stalled' || (fact.kind === 'pending' && errors?.isUsual !== false);
+  if (isWaiting && now.waitingMs < STUCK_MS) return formatLatency(now.waitingMs);
   return count(isWaiting ? now.inFlight : errors?.count);
 }
 
@@ -73,7 +74,7 @@ function screenOf(
 
 /** @returns whether the narration has a number to compare */
 function expectToldNumber({ first }: Row, facts: readonly Fact[], place: string): boolean {
-  const [{ readings, notes }] = first;
+  const [{ readings, hiddenReadings = [], notes }] = first;
   const titles = first.map(({ title }) => title);
   expect([...new Set(titles)], place).toEqual(titles);
   const index = facts.findIndex((fact) => numberOf(fact) !== undefined);
@@ -84,7 +85,11 @@ function expectToldNumber({ first }: Row, facts: readonly Fact[], place: string)
     return false;
   // Only the chart of roles has notes.
   if (notes) return false;
-  expect(readings[0].number, `${place}: ${facts[index].kind}, ${titles[0]}`).toBe(numberOf(facts[index]));
+  // The chart of latency has the age of the oldest request beside its p99.
+  const isWaiting = ['pending', 'stalled'].includes(facts[index].kind);
+  const reading =
+    [...readings, ...hiddenReadings].find(({ id }) => isWaiting && id === 'pending') ?? readings[0];
+  expect(reading.number, `${place}: ${facts[index].kind}, ${titles[0]}`).toBe(numberOf(facts[index]));
   return true;
 }
 

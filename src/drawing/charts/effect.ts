@@ -16,6 +16,7 @@ export const FAILED_REQUESTS: Plotted = { ...OUTCOMES.failed, stat: 'count' };
 
 const SIGNALS: Readonly<Record<Extract<Effect, { kind: 'signal' }>['signal'], Plotted>> = {
   inFlight: { says: 'requests in flight', stat: 'last' },
+  waitingMs: { title: 'Oldest request', says: 'pending', stat: 'last', format: formatLatency },
   fallback: { title: 'Fallbacks', says: 'req/s', stat: 'window', format: formatRate },
   throughput: { title: 'Throughput', says: 'req/s', stat: 'window', format: formatRate },
   p50Ms: { title: 'Median request latency', says: 'p50', stat: 'window', format: formatLatency },
@@ -37,7 +38,7 @@ export function standardChartOf(
 ): SignalChartId | undefined {
   if (effect?.kind !== 'signal') return undefined;
   if (effect.signal === 'throughput') return 'throughput';
-  return effect.signal === 'p99Ms' && !waits ? 'latency' : undefined;
+  return ['p99Ms', 'waitingMs'].includes(effect.signal) && !waits ? 'latency' : undefined;
 }
 
 /** Shortens a clause to a caption: `jobs were lost` to `jobs lost`, and without a remark at its end. */

@@ -18,6 +18,7 @@ import { lessonStepSentence } from '../text/lesson-narration';
 import { pixelOf } from './time-axis';
 import { chartScope } from './request';
 import type { Point } from './chart';
+import { standardChartOf } from './effect';
 import { Labels } from './labels';
 import { layoutChart } from './layout';
 import { readoutAt } from './readout';
@@ -28,7 +29,7 @@ import { labs, rowInputAt } from './testing/playback';
 
 function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session) {
   const input = rowInputAt(session, lab, subject, firstRun);
-  return { data: input.data, scope: chartScope(input), row: rowOf(input) };
+  return { data: input.data, effect: input.effect, scope: chartScope(input), row: rowOf(input) };
 }
 
 const SIZES = [
@@ -79,15 +80,11 @@ function expectCalm({ first, more, frame }: Row): void {
 }
 
 /** The large numbers are those of the tooltip, if they cover one window. */
-function expectOneFigureAName(row: Row, lab: Lab): void {
+function expectOneFigureAName(row: Row, lab: Lab, leading = 'lesson'): void {
   const { now, hasCache } = row.signals;
   const chart = (id: string) => row.first.find((one) => one.id === id) ?? expect.fail(id);
-  expect(row.first.map(({ id }) => id)).toEqual([
-    'lesson',
-    ...(hasCache ? ['hit-ratio'] : []),
-    'throughput',
-    'latency',
-  ]);
+  const usual = ['lesson', ...(hasCache ? ['hit-ratio'] : []), 'throughput', 'latency'];
+  expect(row.first.map(({ id }) => id)).toEqual([leading, ...usual.filter((id) => id !== leading)]);
   const readout = readoutAt(row, lab, chart('throughput'), now.fromUs);
   if (readout?.window.toUs !== now.toUs) return;
   const tooltip = Object.fromEntries(readout.rows);
@@ -139,10 +136,10 @@ describe.each(labs)('the charts of $id', ({ lab, lesson: ownLesson }) => {
       const session = sessionOf(lab, { inputs, knobs: ownLesson?.opening });
       for (const us of [4_000_000, 8_650_000]) {
         session.advance(us);
-        const { row, scope } = rowAt(session, lab, subjectOf(lab, ownLesson, null));
+        const { row, scope, effect } = rowAt(session, lab, subjectOf(lab, ownLesson, null));
         expectQuotedFromCharts(row, session, scope);
         expectCalm(row);
-        expectOneFigureAName(row, lab);
+        expectOneFigureAName(row, lab, standardChartOf(effect, lab));
       }
     },
   );
@@ -255,11 +252,14 @@ describe('the narration and the lesson chart after a fault', () => {
     expect((await after('event-sourcing', 'crash service-1')).lesson.title).toBe('Requests failed');
   });
 
-  it.each([
-    ['replication', ['isolate db2', 'isolate db3']],
-    ['load-balancing', ['crash s1']],
-  ])('show the requests in flight where those pile up and none fails, in %s', async (id, faults) => {
-    const { row, lesson } = await after(id, ...faults);
+  it('begin with the latency where only the age of the oldest request is told', async () => {
+    const { lesson, text } = await after('replication', 'isolate db2', 'isolate db3');
+    const pending = lesson.hiddenReadings?.find(({ id }) => id === 'pending') ?? expect.fail(lesson.id);
+    expect(text).toContain(`oldest request has been in flight for ${pending.number}`);
+  });
+
+  it('show the requests in flight where those pile up and none fails', async () => {
+    const { row, lesson } = await after('load-balancing', 'crash s1');
     expect(lesson.title).toBe('Requests in flight');
     expect(lesson.readings[0].value).toBe(row.signals.now.inFlight);
   });

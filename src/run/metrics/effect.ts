@@ -15,7 +15,7 @@ export type Effect = { sinceUs: number } & (
       /** The clients, and their names if they are on screen. Default: those that the charts count. */
       from?: { clients: readonly string[]; names: readonly string[] };
     }
-  | { kind: 'signal'; signal: 'inFlight' | 'fallback' | 'throughput' | 'p50Ms' | 'p99Ms' }
+  | { kind: 'signal'; signal: 'inFlight' | 'waitingMs' | 'fallback' | 'throughput' | 'p50Ms' | 'p99Ms' }
   | {
       kind: 'harm';
       /** The full names of counters and gauges, which are added up. */
@@ -49,7 +49,7 @@ export function effectData(
     scope.waits ? signalsIn(run, { ...scope, waits: undefined }, spans) : spans;
   const { signal } = effect;
   const points = ofRequests(charted.windows)
-    .filter(({ toUs }) => signal === 'inFlight' || toUs <= run.playheadUs)
+    .filter(({ toUs }) => signal === 'inFlight' || signal === 'waitingMs' || toUs <= run.playheadUs)
     .flatMap((window) => [Math.min(window.toUs, run.playheadUs), window[signal]]);
   return { sinceUs, points, value: ofRequests([charted.now])[0][signal] };
 }

@@ -1,4 +1,5 @@
 /** Finds the effect that the first chart plots: that of the most important fact which has one. */
+import { STUCK_MS } from '../../scenario/text/signal-format';
 import type { Effect } from '../metrics/effect';
 import type { Amount, Fact, Remainder, RequestFact } from './facts';
 
@@ -14,7 +15,7 @@ function effectOnRequests(fact: RequestFact, sinceUs: number): Effect | undefine
       // Timeouts come in bursts, between which requests are only pending.
       return fact.kind === 'pending' && errors?.isUsual === false
         ? failed
-        : { kind: 'signal', signal: 'inFlight', sinceUs };
+        : { kind: 'signal', signal: now.waitingMs < STUCK_MS ? 'waitingMs' : 'inFlight', sinceUs };
     case 'cancelled':
       return { kind: 'requests', outcome: 'cancelled', sinceUs };
     case 'fallbacks':
