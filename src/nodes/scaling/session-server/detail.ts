@@ -92,7 +92,7 @@ function size({ node, params: { speed, workers, serviceTimeMs }, rate, shows }: 
   const own: Slot = {
     id: 'machine',
     title: `${speed}× speed`,
-    value: `${Math.round(load)} offered/s`,
+    value: `${node.pauses > 0 ? '–' : Math.round(load)} offered/s`,
     note: [`capacity ~${Math.round(capacity)}`, `of ${Math.round(capacity)}`],
     state: isOverloaded ? 'warns' : 'held',
     life: Math.min(1, load / capacity),
@@ -104,7 +104,7 @@ function size({ node, params: { speed, workers, serviceTimeMs }, rate, shows }: 
   );
   const caption = isOverloaded
     ? remark('warns', 'It needs a larger machine', 'too small')
-    : remark('calm', 'One machine, sized for the load', 'one machine');
+    : remark('calm', load > 0 ? 'One machine, sized for the load' : 'One machine', 'one machine');
   return { is: 'slots', slots, more: 0, caption, isLadder: true };
 }
 

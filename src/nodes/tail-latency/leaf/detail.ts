@@ -23,8 +23,9 @@ function slotOf(node: SeenNode, copies: readonly string[], world: SeenWorld): Sl
 function servers(seen: Watched): Slots {
   const { members, world, nowUs, secondUs } = seen;
   const copies = sentOf(seen).flatMap(({ message }) => {
-    const { attempt, to, body, sentAtUs } = message as PartRequest;
-    return attempt > 1 && !body?.tied && sentAtUs > nowUs - RECENT_SEC * secondUs ? to : [];
+    const { role, attempt, to, body, sentAtUs } = message as PartRequest;
+    const isHedge = role === 'request' && attempt > 1 && !body?.tied;
+    return isHedge && sentAtUs > nowUs - RECENT_SEC * secondUs ? to : [];
   });
   return { is: 'slots', slots: members.map((member) => slotOf(member, copies, world)), more: 0 };
 }

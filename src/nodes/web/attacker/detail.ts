@@ -3,6 +3,7 @@ import { ATTACKER } from '../../../patterns/web-defences/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { sentOf } from '../../serving/details/sent';
 import { counted } from '../../serving/phrases';
 import type { Attack } from '../attacks';
 import {
@@ -73,15 +74,17 @@ function arrows(seen: Watched): Arrow[] {
 function screen(seen: Watched): Screen {
   const last = followed(seen);
   const [attack, who] = [last?.request.attack, `logged in as ${ATTACKER}`];
-  if (!last || !attack)
+  if (!last || !attack) {
+    const small = sentOf(seen).some(({ message }) => message.from === seen.node.id)
+      ? 'no result'
+      : 'no attack now';
     return {
       is: 'screen',
       title: WORDS.injection[0],
       who,
-      items: [
-        { form: 'row', text: 'Search box', small: seen.troubleUs === null ? 'no attack yet' : 'no result' },
-      ],
+      items: [{ form: 'row', text: 'Search box', small }],
     };
+  }
   const [title, through] = WORDS[attack];
   const count = (end: string): number => seen.count(`${attack}.${end}`, SHOWN_SEC * seen.secondUs);
   const typed: ScreenItem = {
