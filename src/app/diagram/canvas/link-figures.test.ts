@@ -82,7 +82,10 @@ it.each(PAPER)('the links of %s', (parts, paper) => {
   const scenario = drawingOf([parts, paper]);
   const { sim, model } = runSystem(scenario, SECONDS).session;
   const links = packLinks(sim);
-  const { rates } = measureLinks(null, SECONDS * 1e6, sentCounters(links));
+  const { rates } = measureLinks(null, SECONDS * 1e6, sentCounters(links), {
+    fromUs: 0,
+    toUs: SECONDS * 1e6,
+  });
   const cards = cardsOf(scenario).flatMap(({ name, nodes }) => nodes.map(({ id }) => [id, name] as const));
   const cardOf = new Map(cards);
   const { bundles } = makeScene(
