@@ -11,7 +11,7 @@ import type { Arrow } from '../../nodes/serving/details/arrows';
 import type { KindDetail, Names, Watched } from '../../nodes/serving/details/contract';
 import type { CardDetail, Widget, Item, Wire } from '../../nodes/serving/details/widgets';
 import { countOf, meanOf } from '../metrics/metrics-of';
-import { headlineSpan } from '../metrics/signals';
+import { countInSpan, headlineSpan } from '../metrics/signals';
 import { gridAt, type StepGrid } from '../../scenario/lab/signals';
 import { forCases } from '../for-cases';
 import { PastTrace } from '../history/past';
@@ -109,7 +109,7 @@ function detailContext(
   const count = (name: string, overUs?: number): number =>
     sum(name, (one) =>
       overUs === undefined
-        ? countOf(model, metrics, one, fromUs, endUs, nowUs)
+        ? countInSpan(session, one, shared.window)
         : countOf(model, metrics, one, Math.max(0, nowUs - overUs), nowUs, nowUs),
     );
   return {

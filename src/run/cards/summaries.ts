@@ -16,13 +16,13 @@ import type { ScalingPhase } from '../../kernel/shared/removal';
 import { US_PER_S } from '../../kernel/shared/time';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
-import type { Stat } from '../../scenario/lab/measure';
 import { gridAt, type StepGrid } from '../../scenario/lab/signals';
 import { measure } from '../metrics/measure';
 import { lookUpMetric } from '../metrics/metrics-of';
 import { signalSourcesOf } from '../metrics/scope';
 import {
   countIn,
+  countInSpan,
   endCounters,
   ERROR_REASONS,
   headlineSpan,
@@ -167,31 +167,23 @@ function isHitRatio(value: number | string | Reading): boolean {
 
 type Run = Pick<Session, 'model' | 'sim' | 'playheadUs'>;
 
-function hitPercent(run: Run, { id }: SimNode, { hitRatio, fromUs, toUs }: Signals) {
-  const lookups = measure(run, 'count', [`${id}.lookups`], fromUs, Math.min(toUs, run.playheadUs));
-  return { value: 100 * hitRatio, lookups };
+function hitPercent(run: Run, { id }: SimNode, signals: Signals) {
+  return { value: 100 * signals.hitRatio, lookups: countInSpan(run, `${id}.lookups`, signals) };
 }
 
 function readMetric(run: Run, id: string, reading: Reading, window: Span): number {
   return statOf(run, id, reading, window) * (reading.times ?? 1);
 }
 
-function statOf(run: Run, id: string, { metric, stat, over = '' }: Reading, { fromUs, toUs }: Span): number {
+function statOf(run: Run, id: string, { metric, stat, over = '' }: Reading, window: Span): number {
+  const [{ fromUs, toUs }, nowUs] = [window, run.playheadUs];
   const qualified = (name: string): string =>
     run.model.catalog.places.has(`${id}.${name}`) ? `${id}.${name}` : name;
-  const read = (what: Stat, name: string): number =>
-    measure(
-      run,
-      what,
-      [qualified(name)],
-      fromUs,
-      what === 'last' ? run.playheadUs : Math.min(toUs, run.playheadUs),
-    );
-  if (stat === 'rate') return run.playheadUs > 0 ? (read('count', metric) * US_PER_S) / (toUs - fromUs) : NaN;
-  if (stat !== 'ratio')
-    return stat === 'mean' && isUnknownGauge(run.sim, qualified(metric)) ? NaN : read(stat, metric);
-  const denominator = read('count', over);
-  return denominator > 0 ? read('count', metric) / denominator : NaN;
+  const count = (name: string): number => countInSpan(run, qualified(name), window);
+  if (stat === 'rate') return nowUs > 0 ? (count(metric) * US_PER_S) / (toUs - fromUs) : NaN;
+  if (stat === 'ratio') return count(over) > 0 ? count(metric) / count(over) : NaN;
+  if (stat === 'mean' && isUnknownGauge(run.sim, qualified(metric))) return NaN;
+  return measure(run, stat, [qualified(metric)], fromUs, stat === 'last' ? nowUs : Math.min(toUs, nowUs));
 }
 
 function isUnknownGauge({ model, world }: Simulation, name: string): boolean {

@@ -19,6 +19,7 @@ import {
   type SignalScope,
 } from '../../scenario/lab/signals';
 import type { Session } from '../session';
+import { DERIVED_METRICS, lookUpMetric } from './metrics-of';
 import { signalSourcesOf, type SignalSources } from './scope';
 
 export const ERROR_REASONS = ['rejected', 'timedOut', 'failed', 'dropped', 'lost'] as const;
@@ -69,6 +70,18 @@ export function countIn(windows: readonly FastWindow[], counters: readonly numbe
   let sum = 0;
   for (const window of windows) for (const index of counters) sum += valueAt(window.counters, index);
   return sum;
+}
+
+/** The growth of a counter in a span of whole windows, as the charts count it. */
+export function countInSpan(run: MeasuredRun, name: string, { fromUs, toUs }: Span): number {
+  const windows = storedWindows(run, fromUs).filter((one) => one.fromUs >= fromUs && one.fromUs < toUs);
+  const count = (names: readonly string[]): number =>
+    countIn(
+      windows,
+      names.map((one) => lookUpMetric(run.model, one).index),
+    );
+  const derived = Object.hasOwn(DERIVED_METRICS, name) ? DERIVED_METRICS[name] : { plus: [name], minus: [] };
+  return count(derived.plus) - count(derived.minus);
 }
 
 /** The indices of the counters of the requests that ended with one of these statuses. */
