@@ -1,13 +1,14 @@
 /** The last requests that routers have sent on to shards, for opened cards. */
 import { isGood, type Status } from '../../kernel/index';
-import type { Watched } from '../serving/details/contract';
-import { sentOf } from '../serving/details/sent';
+import type { Period, Watched } from '../serving/details/contract';
+import { periodOf, sentOf } from '../serving/details/sent';
 import type { KeysBody, ScanBody } from './messages';
 import { SHARD } from './kinds';
 
 export interface Routed {
   request: number;
   type: string;
+  period: Period;
   /** Its first key. */
   key: number;
   /** The length of a scan; 1 for other requests. */
@@ -30,7 +31,8 @@ export function lastRouted(seen: Watched): Routed[] {
   const shards = new Set(world.nodes.flatMap(({ id, kind }) => (kind === SHARD ? id : [])));
   const untilUs = Math.floor(nowUs / secondUs - SETTLED_SEC) * secondUs + (SETTLED_SEC * secondUs) / 2;
   const all = new Map<number, Routed>();
-  for (const { message, reply, fate } of sentOf(seen)) {
+  for (const sent of sentOf(seen)) {
+    const { message, reply, fate } = sent;
     const { request, role, type, to, body, sentAtUs } = message;
     if (role !== 'request' || !shards.has(to) || !['read', 'write', 'scan'].includes(type)) continue;
     const isInTime =
@@ -39,7 +41,15 @@ export function lastRouted(seen: Watched): Routed[] {
     const key = asked.keys?.[0] ?? asked.from;
     if (!all.has(request) && (isInTime || request === followed) && key !== undefined) {
       const span = (asked.to ?? key + 1) - key;
-      all.set(request, { request, type, key, span, ends: new Map(), missed: new Set() });
+      all.set(request, {
+        request,
+        type,
+        period: periodOf(sent),
+        key,
+        span,
+        ends: new Map(),
+        missed: new Set(),
+      });
     }
     all.get(request)?.ends.set(to, reply ? (reply.message.status ?? 'completed') : null);
     all.get(request)?.missed[fate === 'lost' ? 'add' : 'delete'](to);

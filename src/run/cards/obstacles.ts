@@ -33,11 +33,6 @@ function cutOf({ clips }: World, { rules }: SimLink): Obstacle | undefined {
   return rule && { is: 'cut', sinceUs: clips.find(({ id }) => id === rule.clip)?.sinceUs ?? 0 };
 }
 
-/** The newest crash, kill or cut that is in force anywhere. */
-export function newestObstacleIn(world: World): Obstacle | undefined {
-  return newestObstacle([...world.nodes.map(deathOf), ...world.links.map((link) => cutOf(world, link))]);
-}
-
 /** The death of the last of these nodes, if all are down. */
 export function deathOfAll(nodes: readonly SimNode[]): Obstacle | undefined {
   return nodes.some(({ up }) => up) ? undefined : newestObstacle(nodes.map(deathOf));

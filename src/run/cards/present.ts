@@ -2,21 +2,13 @@
  * Holds the details of all kinds to the present state of the run: a dead node shows no activity, nothing is delivered
  * across a fault, and what is past is marked as past. A kind therefore need not know about faults elsewhere.
  */
-import { isGood, type Message } from '../../kernel/message';
 import type { Arrow } from '../../nodes/serving/details/arrows';
 import type { Period, Watched } from '../../nodes/serving/details/contract';
 import type { Screen } from '../../nodes/serving/details/screen';
 import { ago } from '../../nodes/serving/details/slots';
 import type { CardDetail, Widget } from '../../nodes/serving/details/widgets';
 import type { Session } from '../session';
-import {
-  deathOfAll,
-  newestObstacle,
-  newestObstacleIn,
-  obstacleBetween,
-  presentNodesNamed,
-  type Obstacle,
-} from './obstacles';
+import { deathOfAll, newestObstacle, obstacleBetween, presentNodesNamed, type Obstacle } from './obstacles';
 
 /** What a kind has drawn for one card. */
 export interface Draft {
@@ -28,7 +20,7 @@ export interface Draft {
 
 /** In wall-clock seconds: an example that ended so long ago is past. */
 const OLD_SEC = 8;
-/** In wall-clock seconds: good news is past when none has followed it for so long, while a fault is in force. */
+/** In wall-clock seconds: good news is past when none has followed it for so long, while a fault blocks its path. */
 const SILENT_SEC = 2;
 /** These widgets draw work in progress, which a dead node does not have. */
 const ACTIVITY: readonly Widget['is'][] = ['attempts', 'gates', 'seats'];
@@ -58,25 +50,6 @@ function showsTrouble({ verdict, status, items }: Screen): boolean {
   );
 }
 
-/** When a message other than an error last reached the card's nodes. Good news on their screen is no newer. */
-function lastNewsUs({ members, recent }: Watched): number | undefined {
-  return recent().findLast(({ kind, subject }) => {
-    if (kind !== 'deliver') return false;
-    const { to, status } = subject as Message;
-    return isGood(status ?? 'completed') && members.some(({ id }) => id === to);
-  })?.atUs;
-}
-
-/** Why a screen with good news is past, judged only by what has reached its node. */
-function pastOfSilence(session: Session, { seen }: Draft): Past | undefined {
-  const obstacle = newestObstacleIn(session.sim.world);
-  if (!obstacle) return undefined;
-  const atUs = lastNewsUs(seen);
-  const silentFromUs = atUs ?? seen.recent().at(0)?.atUs ?? 0;
-  if (seen.nowUs - silentFromUs < SILENT_SEC * seen.secondUs) return undefined;
-  return { untilUs: atUs, obstacle };
-}
-
 /** @param path the arrows of all cards that follow the same example */
 function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | undefined {
   const { nowUs, secondUs } = draft.seen;
@@ -94,7 +67,7 @@ function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | 
     if (obstacle && (obstacle.sinceUs > fromUs || isLast) && !isTrouble) return { untilUs, obstacle };
     if (nowUs - untilUs > OLD_SEC * secondUs) return { untilUs };
   }
-  return isGoodNews ? pastOfSilence(session, draft) : undefined;
+  return undefined;
 }
 
 /** A client that is down has no user who could wait or get an error. */

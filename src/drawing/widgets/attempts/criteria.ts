@@ -30,7 +30,7 @@ const roundedMs = (ms: number): number =>
   ms < 999.5 ? Math.round(ms) : 1000 * Number((ms / 1000).toFixed(1));
 
 /** A criterion in words, from the longest wording to the shortest. */
-export function criterionWords(criterion: Criterion): string[] {
+export function criterionWords(criterion: Criterion, isFast = false): string[] {
   switch (criterion.is) {
     case 'turns':
       return criterion.weight === undefined ? [] : [`weight ${criterion.weight}`];
@@ -40,7 +40,8 @@ export function criterionWords(criterion: Criterion): string[] {
         : [];
     case 'load': {
       const { load, limit, isDrawn } = criterion;
-      if (isDrawn) return [`drawn: ${load} in flight`, `drawn: ${load}`];
+      // The pair changes with each request. While the run plays fast, only the outline marks it.
+      if (isDrawn && !isFast) return [`drawn: ${load} in flight`, `drawn: ${load}`];
       if (limit === undefined) return [`${load} in flight`];
       // The bound falls with the mean load, so the load can exceed it.
       return [`${load} in flight, bound ${limit}`, `load ${load}/${limit}`, `${load}/${limit}`];
@@ -102,7 +103,7 @@ function lengthOf(criterion: Criterion): number {
 }
 
 /** A bar with a segment for each request. With a latency, that is the length of a segment. */
-function barMarks(track: Track, criterion: Of<'load' | 'latency'>, longest: number): Mark[] {
+function barMarks(track: Track, criterion: Of<'load' | 'latency'>, longest: number, isFast: boolean): Mark[] {
   const [x, y, width] = [track.x + PAD, track.y + track.height - 13, track.width - 2 * PAD];
   const [count, unit, limit] =
     criterion.is === 'load'
@@ -124,7 +125,7 @@ function barMarks(track: Track, criterion: Of<'load' | 'latency'>, longest: numb
       : [box({ x: x + limit * pitch, y: y - 2, width: 2, height: 13 }, 0, { fill: 'ink' })]),
     ...(track.height < TRACK_HEIGHT
       ? []
-      : fitText(criterionWords(criterion), { x, y: track.y + 11 }, width + 3, {
+      : fitText(criterionWords(criterion, isFast), { x, y: track.y + 11 }, width + 3, {
           ...SMALL,
           ink: accent ?? 'ink',
         })),
@@ -155,14 +156,16 @@ function clientMarks({ x: left, y, width, height, ink }: Track, { clients }: Of<
   });
 }
 
-export function criteriaMarks(tracks: readonly Track[]): Mark[] {
+export function criteriaMarks(tracks: readonly Track[], isFast: boolean): Mark[] {
   const longest = Math.max(...tracks.map(({ criterion }) => lengthOf(criterion)));
   return [
     ...turnMarks(tracks),
     ...tracks.flatMap((track) => {
       const { criterion } = track;
       if (criterion.is === 'turns') return [];
-      return criterion.is === 'clients' ? clientMarks(track, criterion) : barMarks(track, criterion, longest);
+      return criterion.is === 'clients'
+        ? clientMarks(track, criterion)
+        : barMarks(track, criterion, longest, isFast);
     }),
   ];
 }

@@ -143,7 +143,10 @@ function spacingOf(count: number, height: number, hasChoice: boolean): { first: 
   return { first, pitch: count > 1 ? (last - first) / (count - 1) : height };
 }
 
-export function drawShares({ rows, isLevel, choice: wanted }: Shares, { width, height }: Size): Mark[] {
+export function drawShares(
+  { rows, isLevel, choice: wanted }: Shares,
+  { width, height, isFast = false }: Size & { isFast?: boolean },
+): Mark[] {
   const shown = roundShares(rows).slice(0, Math.max(1, Math.floor(height / MIN_ROW_HEIGHT)));
   const besideLabels =
     width - Math.max(0, ...shown.map((row) => widthOf(labelOf({ ...row, share: 0.88 }), LABEL)));
@@ -166,7 +169,14 @@ export function drawShares({ rows, isLevel, choice: wanted }: Shares, { width, h
   );
   return [
     ...drawn.map(({ stream }) => stream),
-    group('the criteria', ORIGIN, criteriaMarks(drawn.flatMap(({ track }) => track ?? []))),
+    group(
+      'the criteria',
+      ORIGIN,
+      criteriaMarks(
+        drawn.flatMap(({ track }) => track ?? []),
+        isFast,
+      ),
+    ),
     ...drawn.map(({ labels }) => labels),
     ...(choice ? [chooserMark(choice, inlet, radius)] : []),
     ...(choice && height >= TALL ? fitText(choice.caption, { x: 0, y: height - 7 }, width) : []),

@@ -220,4 +220,8 @@ export const detail = defineDetail({
     const { followed } = ordersSeen(seen);
     return followed && `order ${followed.key}`;
   },
+  period: (seen) => {
+    const { followed } = ordersSeen(seen);
+    return followed && orderPeriod(followed);
+  },
 });

@@ -96,5 +96,6 @@ export const detail = defineDetail<RouterState, Params>({
     followed(seen)
       .map(({ key }) => `${rowWord(seen)} ${key}`)
       .join(', '),
+  period: (seen) => followed(seen).at(-1)?.period,
   arrows,
 });
