@@ -64,5 +64,5 @@ export function diamondAt(
 }
 
 export function followLabel({ exemplar, value }: Exemplar): string {
-  return exemplar === 'failed' ? 'Follow a failed request' : `Follow slowest yet: ${formatLatency(value)}`;
+  return exemplar === 'failed' ? 'Follow a failed request' : `Follow slowest: ${formatLatency(value)}`;
 }

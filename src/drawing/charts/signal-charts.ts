@@ -225,11 +225,10 @@ export function throughputChart(input: SignalInput): Chart {
   const outcomes = outcomeBars(input, plots);
   const compared = other?.isFirstRun === false ? comparisonSeries(input, ({ throughput }) => throughput) : [];
   const all = [...offeredSeries(input), ...outcomes, ...compared];
-  const note = data.now.throughput + data.now.errors > 0 ? '' : 'none completed';
   return {
     id: 'throughput',
     title: 'Throughput',
-    subtitle: windowSubtitle(input, lab.successes ?? input.whose, true, note),
+    subtitle: windowSubtitle(input, lab.successes ?? input.whose, true),
     help:
       'Successful requests per second, fallbacks included. A request counts when it completes. The error rate ' +
       'is the fraction of completed requests that are errors.',

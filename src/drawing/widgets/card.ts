@@ -206,7 +206,7 @@ export function drawDetail(input: CardInput): Mark[] {
 export function drawAge({ summary, details, width }: CardInput): Mark[] {
   const { age = [] } = details.cards[summary.id] ?? {};
   const style: TextStyle = { size: 12, ink: 'ink', align: 'middle' };
-  return fitText(age, { x: width / 2, y: 0 }, width - 2 * RESERVED.button - PAD, style).flatMap((label) => [
+  return fitText(age, { x: width / 2, y: -3 }, width - 2 * RESERVED.button - PAD, style).flatMap((label) => [
     box(around(label, widthOf(label.text, style) + PAD, 17), 9, { fill: 'ground', stroke: 'link', thick: 1 }),
     label,
   ]);

@@ -38,6 +38,14 @@ export function deathOfAll(nodes: readonly SimNode[]): Obstacle | undefined {
   return nodes.some(({ up }) => up) ? undefined : newestObstacle(nodes.map(deathOf));
 }
 
+/** What keeps every message from these nodes: their death, or cuts of all links to them. */
+export function obstacleAround({ sim: { world } }: Session, nodes: readonly SimNode[]): Obstacle | undefined {
+  const cuts = world.links
+    .filter(({ to }) => nodes.some(({ index }) => index === to))
+    .map((link) => cutOf(world, link));
+  return deathOfAll(nodes) ?? (cuts.every(Boolean) ? newestObstacle(cuts) : undefined);
+}
+
 /**
  * What blocks all shortest paths between two nodes or groups. An arrow may stand for a path through nodes that the
  * diagram hides, but not for a detour.

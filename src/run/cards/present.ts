@@ -8,7 +8,14 @@ import type { Screen } from '../../nodes/serving/details/screen';
 import { ago } from '../../nodes/serving/details/slots';
 import type { CardDetail, Widget } from '../../nodes/serving/details/widgets';
 import type { Session } from '../session';
-import { deathOfAll, newestObstacle, obstacleBetween, presentNodesNamed, type Obstacle } from './obstacles';
+import {
+  deathOfAll,
+  newestObstacle,
+  obstacleAround,
+  obstacleBetween,
+  presentNodesNamed,
+  type Obstacle,
+} from './obstacles';
 
 /** What a kind has drawn for one card. */
 export interface Draft {
@@ -58,8 +65,8 @@ function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | 
   // The damage that a fault has done to a user lasts, so it stays in colour.
   const isTrouble = screens.some(showsTrouble);
   const isGoodNews = !isTrouble && screens.some(({ items }) => items.length > 0);
-  const death = deathOfAll(presentNodesNamed(session, draft.id));
-  if (death && isGoodNews) return { untilUs, obstacle: death };
+  const around = isGoodNews && obstacleAround(session, presentNodesNamed(session, draft.id));
+  if (around) return { untilUs, obstacle: around };
   if (untilUs !== undefined) {
     const obstacle = newestObstacle(path.map(({ from, to }) => obstacleBetween(session, from, to)));
     // A request that was in flight at the fault may have begun after it at the next node.
@@ -133,6 +140,7 @@ function presentDetail(session: Session, { id, seen, detail }: Draft, past: Past
   const widgets = isDown
     ? detail.widgets.filter(({ is }) => !ACTIVITY.includes(is)).map(withoutPlaceholder)
     : detail.widgets;
+  if (widgets.length === 0) return { ...detail, widgets };
   const isBeforeWindow = (period?.untilUs ?? Infinity) < seen.window.fromUs;
   if (!past)
     return { ...detail, widgets, ...(isBeforeWindow && { age: ageLabel(seen.nowUs, period ?? {}) }) };

@@ -51,7 +51,9 @@ export function effectData(
   const points = ofRequests(charted.windows)
     .filter(({ toUs }) => signal === 'inFlight' || signal === 'waitingMs' || toUs <= run.playheadUs)
     .flatMap((window) => [Math.min(window.toUs, run.playheadUs), window[signal]]);
-  return { sinceUs, points, value: ofRequests([charted.now])[0][signal] };
+  // The others are read at the playhead, and not at the end of the window.
+  const now = signal === 'p50Ms' || signal === 'p99Ms' ? ofRequests([charted.now])[0] : charted.now;
+  return { sinceUs, points, value: now[signal] };
 }
 
 /** The growth of the counters plus the level of the gauges. A run that is compared may lack some of them. */
