@@ -17,6 +17,8 @@ export interface Side {
   newer: number | undefined;
   /** Its last operation on any key has failed. */
   isRefused: boolean;
+  /** That operation, whatever became of it. */
+  newest: OperationRecord | undefined;
   /** The values of its writes that failed after they may have reached a replica. Nothing rolls those back. */
   inDoubt: readonly number[];
   /** The followed write, where it is this side's. */
@@ -79,13 +81,13 @@ export function sidesOf({ world, named, nowUs, asked }: Watched, store: unknown)
       (one) =>
         server.params.whenSplit !== 'readOnly' || one.outcome === 'ok' || one.operation.kind === 'read',
     );
-    return [{ client: node.id, server, ofKey, writes, isRefused: (newest?.outcome ?? 'ok') !== 'ok' }];
+    return [{ client: node.id, server, ofKey, writes, newest }];
   });
   // Values are the numbers of their requests, so they grow with time.
   const writes = all.flatMap((one) => one.writes).sort((a, b) => a.request - b.request);
   const followed = writes.findLast(({ request }) => asked === undefined || request === asked);
   const confirmed = writes.filter(({ outcome }) => outcome === 'ok');
-  return all.map(({ client, server, ofKey, isRefused }): Side => {
+  return all.map(({ client, server, ofKey, newest }): Side => {
     const last = ofKey.findLast(
       (one) => one.outcome === 'ok' && newestIn(one) <= (followed?.request ?? Infinity),
     );
@@ -102,7 +104,8 @@ export function sidesOf({ world, named, nowUs, asked }: Watched, store: unknown)
       last,
       values: valuesOf(last),
       newer: writtenBy(missed.at(-1)),
-      isRefused,
+      isRefused: (newest?.outcome ?? 'ok') !== 'ok',
+      newest,
       inDoubt: ofKey.flatMap((one) => (one.outcome === 'ok' ? [] : (writtenBy(one) ?? []))),
       wrote,
     };

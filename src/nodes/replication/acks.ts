@@ -1,7 +1,7 @@
 /** The acks that a primary needs for a write, and a write that has not got them. */
 import { stateOf, US_PER_MS } from '../../kernel/index';
 import { entryAt, type Entry } from '../../patterns/replication/index';
-import type { Watched } from '../serving/details/contract';
+import type { Period, Watched } from '../serving/details/contract';
 import { isGone } from '../serving/details/items';
 import type { LogRow } from '../serving/details/log';
 import { areConnected } from '../serving/details/reach';
@@ -17,7 +17,8 @@ export interface AckedWrite {
 }
 
 export interface BlockedWrite extends AckedWrite {
-  hasTimedOut: boolean;
+  /** It ends when its user times out. */
+  period: Period;
 }
 
 /** A write that waits so much longer than the shipping interval counts as blocked. */
@@ -51,6 +52,7 @@ export function blockedWrite(seen: Watched, copies: Copies): BlockedWrite | unde
   const entry = waiting && entryAt(copy.disk.store, waiting.index);
   if (!waiting || !entry) return undefined;
   const ackedBy = [...state.followers].flatMap(([id, { match }]) => (match >= entry.index ? id : []));
-  const hasTimedOut = isGone(waiting.message, seen.nowUs);
-  return ackedBy.length < needed ? { entry, copy, ackedBy, hasTimedOut } : undefined;
+  const { sentAtUs, deadlineUs } = waiting.message;
+  const period = { fromUs: sentAtUs, untilUs: isGone(waiting.message, seen.nowUs) ? deadlineUs : undefined };
+  return ackedBy.length < needed ? { entry, copy, ackedBy, period } : undefined;
 }

@@ -178,7 +178,7 @@ export function sideArrows(seen: Clients): Arrow[] {
 
 export function sidePeriod(seen: Clients): Period | undefined {
   const [own] = ownSide(seen);
-  const shown = own && (isWriter(own) ? own.wrote : own.isRefused ? undefined : own.last);
+  const shown = own && (isWriter(own) ? own.wrote : own.isRefused ? own.newest : own.last);
   return shown && { fromUs: shown.invokedUs, untilUs: shown.endedUs };
 }
 

@@ -92,7 +92,7 @@ function contentOf(seen: Router, { copies, write, number }: Example): Pick<Scree
       { form: 'value', small: 'You wrote', text: valueWords(seen.names, number) },
       {
         form: 'hole',
-        text: write.hasTimedOut ? 'Timed out' : 'Saving…',
+        text: write.period.untilUs === undefined ? 'Saving…' : 'Timed out',
         whileFast: 'No confirmation',
         small,
         state: 'waits',
@@ -209,13 +209,13 @@ function follows(seen: Router): string | undefined {
   return one && valueWords(seen.names, one.number);
 }
 
-/** After a failover the phone tells what the new primary has now. */
+/** After a failover the phone tells what the new primary has now, so that example has not ended. */
 function period(seen: Router): Period | undefined {
   const [one, request] = [caseOf(seen), followedRequest(seen)];
   if (!one) return request && periodOf(request);
   const { write, copies } = one;
-  if (!('toldUs' in write) || write.copy !== copies.primary) return undefined;
-  return { fromUs: write.askedUs, untilUs: write.toldUs };
+  if (!('toldUs' in write)) return write.period;
+  return { fromUs: write.askedUs, untilUs: write.copy === copies.primary ? write.toldUs : undefined };
 }
 
 export const detail = defineDetail({ kind: 'replica-router', lasting: { screen }, follows, period, arrows });
