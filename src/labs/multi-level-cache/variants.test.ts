@@ -56,6 +56,18 @@ it('draws no earlier hit on a level that was just emptied', () => {
   const session = runFor(lab, 10.1, { knobs: threeLevels.knobs, inputs });
   const cards = ['shared1', 'shared2'].map((id) => ({ id, shows: ['cache-level:tier'] }));
   const drawn = JSON.stringify(viewOfDetails(session, { cards, names: {} }).cards);
-  expect(drawn).toContain('L2, sharded');
+  expect(drawn).toMatch(/sharded, \d+ keys.*L2: /);
   expect(drawn).not.toMatch(/: hit|[1-9]\d* % hits/);
+});
+
+it('the levels’ shares of all reads add up to the hit ratio, also while reads are retried', () => {
+  const inputs = ['2s isolate buffer', '6s isolate shared1'];
+  const session = runFor(lab, 11.25, { knobs: twoLevels.knobs, inputs });
+  const ids = ['app1', 'app2', 'shared1', 'shared2'];
+  const cards = ids.map((id) => ({ id, shows: ['cache-level:tier'] }));
+  const drawn = JSON.stringify(viewOfDetails(session, { cards, names: {} }).cards);
+  const shares = [...drawn.matchAll(/(\d+) % of all reads/g)].map(([, share]) => Number(share));
+  const count = (metric: string): number => runViewOf(session).count(metric, 10, 11);
+  expect(count('app1.lookups') + count('app2.lookups')).toBeGreaterThan(count('browser.lookups'));
+  expect(shares).toEqual(ids.map((id) => Math.round((100 * count(`${id}.hits`)) / count('browser.lookups'))));
 });

@@ -168,7 +168,7 @@ describe('the first break', () => {
     const { frame, rows } = boardOf(session);
     const [won, lost] = rows.slice(-2);
     expect(frame?.note).toBe(
-      'A request commits when 3 of the 4 replicas sign it (prepare), then send commit.',
+      'A request commits when 3 of the 4 replicas have signed it, and then 3 are prepared.',
     );
     expect(frame?.verdict?.text).toMatch(/^Equivocation fails: r1 gave .* Only one got 3 signatures\.$/);
     expect(won).toMatchObject({

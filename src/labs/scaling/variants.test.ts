@@ -87,3 +87,12 @@ describe('the diagram', () => {
     expect(serversAt(4, ['held', 'loading'])).toEqual(serversAt(7, ['held']));
   });
 });
+
+it('a stateless server shows its queue and its rejections while it is overloaded', () => {
+  const titleAfter = (inputs: string[]): string => {
+    const step = { fault: { inputs }, figure: { toSec: 4 } };
+    return drawn(playVariant(lab, lesson, 'horizontal-stateless', step).session, 's1').slots[0].title;
+  };
+  expect(titleAfter([])).toBe('asks the session store');
+  expect(titleAfter(['0s spike clients 10x'])).toMatch(/^[1-9]\d* queued, [1-9]\d* rejected\/s$/);
+});

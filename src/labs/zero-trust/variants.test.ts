@@ -105,3 +105,10 @@ describe('refresh tokens', () => {
     expect(run.count('auth.logins', 17)).toBeGreaterThanOrEqual(3);
   });
 });
+
+it('the policy’s table says why it is empty', () => {
+  const step = { fault: { inputs: ['0s isolate gateway'] }, figure: { toSec: 10 } };
+  const { session } = playVariant(lab, lesson, 'risk-based-access', step);
+  const { cards } = viewOfDetails(session, { cards: [{ id: 'policy' }], names: {} });
+  expect(cards.policy?.widgets).toMatchObject([{ table: { rows: [], empty: 'No request reaches it' } }]);
+});

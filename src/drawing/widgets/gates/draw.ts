@@ -244,6 +244,7 @@ function draw(data: Gates, { width, height }: Size): Mark[] {
 }
 
 function describe({ gates, lanes, table }: Gates): string[] {
+  if (table?.rows.length === 0) return [table.title, table.empty];
   if (table)
     return [table.title, ...table.rows.map(({ cells, says }) => [...cells, says.split('|')[0]].join(', '))];
   const names = gates.map(({ name, isOff }) => `${name.split('|')[0] ?? ''}${isOff ? ' (off)' : ''}`);

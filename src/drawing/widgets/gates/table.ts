@@ -17,7 +17,7 @@ const ROW_STYLES = {
   blocked: [{ fill: 'hover', stroke: 'ok', thick: 2 }, 'ok'],
 } as const;
 
-export function tableMarks({ title, rows }: Table, { width, height }: Size): Mark[] {
+export function tableMarks({ title, empty, rows }: Table, { width, height }: Size): Mark[] {
   const top = height >= 100 ? TITLE_HEIGHT : 0;
   const shown = rows.slice(0, Math.max(0, Math.floor((height - top) / ROW.least)));
   const pitch = Math.min(ROW.most, (height - top) / Math.max(1, shown.length));
@@ -44,5 +44,9 @@ export function tableMarks({ title, rows }: Table, { width, height }: Size): Mar
       }),
     ]);
   });
-  return [...(top > 0 ? fitText([title], { x: 0, y: 8 }, width, { size: 15 }) : []), ...drawn];
+  const why = fitText([empty], { x: width / 2, y: (top + height) / 2 }, width, { align: 'middle' });
+  return [
+    ...(top > 0 ? fitText([title], { x: 0, y: 8 }, width, { size: 15 }) : []),
+    ...(rows.length > 0 ? drawn : why),
+  ];
 }

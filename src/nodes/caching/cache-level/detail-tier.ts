@@ -108,23 +108,34 @@ export function hitPercent({ count }: Watched): number | '–' {
   return count('lookups') > 0 ? Math.round(100 * Math.min(1, count('hits') / count('lookups'))) : '–';
 }
 
+/**
+ * The node's part of the hit ratio of all levels. Its own ratio is over its lookups, which lack the hits above it and
+ * include retries, so only these parts add up.
+ */
+function percentOfAllReads(seen: Watched): number | '–' {
+  const first = levelsAbove(seen, seen.node).at(-1) ?? seen.node;
+  const reads = seen.count(`${first.id}.lookups`);
+  return reads > 0 ? Math.round(100 * Math.min(1, seen.count('hits') / reads)) : '–';
+}
+
 export function tier(seen: Watched): Lent {
   const { node, nowUs } = seen;
   const state = stateOf(node, CACHE_LEVEL);
   if (!state) return { widgets: [] };
   const promotion = promotionAt(seen);
   // An empty level gets no credit for its earlier hits.
-  const [name, percent] = [`L${depthOf(seen, node)}`, countEntries(state) > 0 ? hitPercent(seen) : '–'];
+  const [own, ofAll] = countEntries(state) > 0 ? [hitPercent(seen), percentOfAllReads(seen)] : ['–', '–'];
+  const hits = `L${depthOf(seen, node)}: ${own} % hits`;
   const heading: RecordCell = promotion
     ? { text: promotion.text, look: 'key', span: GRID.columns }
     : { text: 'Of the popular keys:', look: 'plain', span: GRID.columns };
   return {
-    setting: `${countEntries(state)} keys`,
+    setting: `${roleOf(seen)}, ${countEntries(state)} keys`,
     said: NO_NUMBER,
     widgets: [
       {
         is: 'records',
-        caption: [`${name}, ${roleOf(seen)}: ${percent} % hits`, `${name}: ${percent} % hits`],
+        caption: [`${hits}, ${ofAll} % of all reads`, `${hits}, ${ofAll} % of all`, hits],
         rows: [[heading], ...keyGrid(state, nowUs, promotion?.key)],
       },
     ],

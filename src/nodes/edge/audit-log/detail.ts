@@ -31,7 +31,11 @@ function records(seen: Watched): Gates {
         ? { cells, says: 'allowed' }
         : { cells, says: `denied: ${WORDS[verdict][0]}|denied`, state: 'blocked' };
     });
-  return tableWidget({ title: 'A recent record of each user', rows });
+  return tableWidget({
+    title: 'A recent record of each user',
+    empty: 'No record was written recently',
+    rows,
+  });
 }
 
 export const detail = defineDetail({

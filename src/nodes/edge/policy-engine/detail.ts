@@ -36,6 +36,14 @@ function decisionsBy(seen: Engine, keyOf: (access: Access) => string): Decision[
   return [...latest.keys()].sort().flatMap((key) => latest.get(key) ?? []);
 }
 
+function whyEmpty(seen: Engine): string {
+  const isAsked = sentOf(seen).some(
+    ({ message, arrivedUs = -Infinity }) =>
+      message.to === seen.node.id && arrivedUs > seen.nowUs - seen.secondUs,
+  );
+  return isAsked ? 'No recent request is decided yet' : 'No request reaches it';
+}
+
 function roles(seen: Engine): Gates | null {
   if (seen.params.risk !== 'ignored') return null;
   const all = decisionsBy(seen, ({ user, permission }) => `${user} ${permission}`);
@@ -53,7 +61,11 @@ function roles(seen: Engine): Gates | null {
         state: verdict === 'allowed' ? undefined : 'blocked',
       };
     });
-  return tableWidget({ title: 'User, role, its permissions, and some recent requests', rows });
+  return tableWidget({
+    title: 'User, role, its permissions, and some recent requests',
+    empty: whyEmpty(seen),
+    rows,
+  });
 }
 
 function risks(seen: Engine): Gates | null {
@@ -67,7 +79,7 @@ function risks(seen: Engine): Gates | null {
       return { cells, says: 'high risk: denied|denied', state: isThief ? 'blocked' : 'harm' };
     },
   );
-  return tableWidget({ title: 'The latest request from each device', rows });
+  return tableWidget({ title: 'The latest request from each device', empty: whyEmpty(seen), rows });
 }
 
 export const detail = defineDetail<EngineState, Engine['params']>({

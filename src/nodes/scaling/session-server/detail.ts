@@ -48,10 +48,31 @@ function queued({ state }: Server): Vessel {
   };
 }
 
-function stateless({ node, world, params: { store }, named }: Server): Slots | null {
+/** It is judged over the window, so that it does not come and go with each call. */
+function overloadOf({ state, params, rate, mean }: Server): Partial<Slot> {
+  const [waiting, rejected] = [waitingCount(state.station), rate('requests.rejected')];
+  if (rejected === 0 && !(mean('queueLength') > params.workers)) return {};
+  const short = `${waiting} queued`;
+  return { title: `${short}, ${Math.round(rejected)} rejected/s`, short, state: 'warns' };
+}
+
+function stateless(seen: Server): Slots | null {
+  const {
+    node,
+    world,
+    params: { store },
+    named,
+  } = seen;
   const slot: Slot = named(store).some((one) => !areConnected(world, node.id, one.id))
     ? { id: 'store', title: 'store unreachable', short: 'no store', state: 'missed', isWide: true }
-    : { id: 'store', title: 'asks the session store', short: 'stateless', state: 'held', isWide: true };
+    : {
+        id: 'store',
+        title: 'asks the session store',
+        short: 'stateless',
+        state: 'held',
+        isWide: true,
+        ...overloadOf(seen),
+      };
   return store === '' ? null : { is: 'slots', slots: [slot], more: 0 };
 }
 

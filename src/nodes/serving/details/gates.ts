@@ -48,6 +48,8 @@ export type GateQuote = {
  */
 export type GateTable = {
   title: string;
+  /** Why there are no rows. It is drawn in their place. */
+  empty: string;
   rows: readonly { cells: readonly string[]; says: string; state?: 'found' | 'harm' | 'blocked' }[];
 };
 

@@ -50,7 +50,7 @@ export function summary({ durable, note }: PlannerState): NodeSummary {
     move === null
       ? [{ label: 'ranges', text: String(map.ranges.length) }]
       : [
-          { label: 'migration', text: `${move.transfer.from} → ${move.transfer.to}` },
+          { label: TITLES[mode], text: `${move.transfer.from} → ${move.transfer.to}` },
           {
             label: 'copied',
             text: `${Math.min(move.copied, move.total)} of ${move.total}`,
@@ -64,7 +64,8 @@ export function summary({ durable, note }: PlannerState): NodeSummary {
       unit: 'map version',
       help: 'the version increases with every migration',
     },
-    chip: { text: TITLES[mode], tone: TONES[mode] },
+    // A migration passes its phases within a second, so only the meter names them.
+    chip: { text: move ? 'migrating' : TITLES.idle, tone: TONES[mode] },
     meters,
     note: note === '' ? undefined : note,
   };

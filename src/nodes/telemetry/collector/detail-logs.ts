@@ -62,6 +62,6 @@ export function logs(seen: Watched): Lent {
     setting: seen.node.params.logs ? 'a line per request; one trace id is marked' : 'logging is off',
     said: NO_NUMBER,
     period: lastUs === undefined ? undefined : { fromUs: lastUs, untilUs: lastUs },
-    widgets: [tableWidget({ title: 'An excerpt', rows })],
+    widgets: [tableWidget({ title: 'An excerpt', empty: 'No line is logged', rows })],
   };
 }

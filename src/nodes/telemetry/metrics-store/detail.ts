@@ -22,7 +22,11 @@ function counters({ state, params }: Store): Gates {
       ...(recentOf(state, [id]).errors > 0 && { state: 'harm' }),
     };
   });
-  return tableWidget({ title: `Counters, scraped every ${lasting(params.scrapeMs * US_PER_MS)}`, rows });
+  return tableWidget({
+    title: `Counters, scraped every ${lasting(params.scrapeMs * US_PER_MS)}`,
+    empty: 'No target to scrape',
+    rows,
+  });
 }
 
 function head({ state, params }: Store): Omit<CardDetail, 'widgets'> {

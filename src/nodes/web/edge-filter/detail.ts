@@ -10,7 +10,7 @@ function inputs(seen: Watched): Gates {
     const match = matchedSignature(text)?.replaceAll("'", '');
     return status === 403 && match ? `blocked: matches ${match}|blocked: ${match}|blocked` : undefined;
   });
-  return tableWidget({ title: 'Some recent inputs', rows });
+  return tableWidget({ title: 'Some recent inputs', empty: 'No input was answered recently', rows });
 }
 
 export const detail = defineDetail<object, { filters: boolean }>({

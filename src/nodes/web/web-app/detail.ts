@@ -108,7 +108,7 @@ function inputsTable(seen: Shop): GateTable {
       ? `rejected: ${mark} is not allowed|${mark} is not allowed|rejected`
       : undefined;
   });
-  return { title: 'Some recent inputs', rows };
+  return { title: 'Some recent inputs', empty: 'No input was answered recently', rows };
 }
 
 function paymentsTable(exchanges: readonly Exchange[], { node }: Shop): GateTable {
@@ -128,6 +128,7 @@ function paymentsTable(exchanges: readonly Exchange[], { node }: Shop): GateTabl
   }
   return {
     title: `Payments of ${victim}, whose session has ${words(stateOf(node, WEB_APP)?.csrfTokens.get(victim))}`,
+    empty: 'No payment was answered recently',
     rows: [...rows.keys()]
       .sort()
       .reverse()
@@ -148,7 +149,11 @@ function ordersTable(search: Exchange | undefined): GateTable {
       ? { cells, says: 'matches: own order|own', state: 'found' }
       : { cells, says: `matches: leaks to ${user ?? 'a stranger'}|leaks`, state: 'harm' };
   });
-  return { title: user ? `The table of orders, searched by ${user}` : 'The table of orders', rows };
+  return {
+    title: user ? `The table of orders, searched by ${user}` : 'The table of orders',
+    empty: 'No orders',
+    rows,
+  };
 }
 
 function commentsTable(exchanges: readonly Exchange[]): GateTable {
@@ -158,7 +163,7 @@ function commentsTable(exchanges: readonly Exchange[]): GateTable {
     const harmless = html.includes('&lt;') ? 'only text|text' : 'script removed|clean';
     return { cells, says: fate === 'blocked' ? 'browser blocks it|blocked' : harmless, state: 'blocked' };
   });
-  return { title: 'The comments, as readers get them', rows };
+  return { title: 'The comments, as readers get them', empty: 'No comment was read recently', rows };
 }
 
 function stripOf(seen: Shop): Strip | undefined {

@@ -96,7 +96,9 @@ export function subscription(seen: Watched): Lent {
   return {
     setting: 'the queue of events',
     said: NO_NUMBER,
-    widgets: [{ is: 'log', form: 'list', shows: 'oldest', most: NEWEST + 2, entries, total }],
+    widgets: [
+      { is: 'log', form: 'list', shows: 'oldest', most: NEWEST + 2, entries, total, empty: 'no event yet' },
+    ],
     arrows: deliveries(seen, poison?.entry.attempts ?? 0),
   };
 }

@@ -26,7 +26,7 @@ export function drawBoard(all: Certificates): BoardPicture {
   return {
     frame: {
       title: 'Prepare and commit',
-      note: `A request commits when ${all.quorum} of the ${counted(all.members.length, 'replica')} sign it (prepare), then send commit.`,
+      note: `A request commits when ${all.quorum} of the ${counted(all.members.length, 'replica')} have signed it, and then ${all.quorum} are prepared.`,
       isUnsafe: 2 * all.quorum - all.members.length <= all.liars,
       verdict: verdictOf(all, shown),
       rowsAre: 'no.',
@@ -173,7 +173,7 @@ function edgeOf(
       : { text: 'committed', detail: passed, tone: 'good' };
   const tone = isBroken ? 'bad' : 'calm';
   if (isStuck(confirmers) && !isBroken) return stuck(confirmers, 'prepared');
-  if (confirmers.length === 0) return { text: signed, detail: `now ${quorum} must prepare`, tone };
+  if (confirmers.length === 0) return { text: signed, detail: `needs ${quorum} prepared`, tone };
   return {
     text: confirmed,
     detail: confirmers.length < quorum ? needs : `nobody has heard ${quorum} yet`,
