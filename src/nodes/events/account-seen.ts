@@ -9,7 +9,7 @@ import {
 } from '../../patterns/event-sourcing/index';
 import type { Period, Watched } from '../serving/details/contract';
 import type { LogEntry } from '../serving/details/log';
-import { answerOf, sentOf, tripOf, type Sent } from '../serving/details/sent';
+import { answerOf, roundest, sentOf, tripOf, type Sent } from '../serving/details/sent';
 import { grouped } from '../serving/phrases';
 import { EVENT_STORE } from './kinds';
 import type { CommandAnswer, CommandBody } from './messages';
@@ -45,6 +45,9 @@ export interface SeenAccount extends Command {
 /** In real seconds: a command is followed for so long, and a replay for so long after it began. */
 const HELD_SEC = { command: 1.5, replay: 4 };
 
+/** The replay is chosen among so many first ones, which also end first. */
+const EARLY_REPLAYS = 8;
+
 /** A snapshot may come in a read of its own, before the events. */
 function loadOf(trip: readonly Sent[]): Command['load'] {
   const reads = trip.flatMap((one) => {
@@ -69,14 +72,15 @@ function commandsOf(seen: Watched): Command[] {
   return [...all.values()];
 }
 
-/** The first of late that needed a replay, or else the last that has succeeded or failed. */
+/** An early one of late that needed a replay, or else the last that has succeeded or failed. */
 function followedCommand(seen: Watched): Command | undefined {
   const { nowUs, secondUs, followed } = seen;
   const all = commandsOf(seen);
+  const replays = all.filter(({ load }) => load && load.atUs > nowUs - HELD_SEC.replay * secondUs);
   const stepUs = HELD_SEC.command * secondUs;
   return (
     all.find(({ request }) => request === followed) ??
-    all.find(({ load }) => load && load.atUs > nowUs - HELD_SEC.replay * secondUs) ??
+    roundest(replays.slice(0, EARLY_REPLAYS), ({ request }) => request) ??
     all.findLast(
       ({ answer, failedUs = Infinity }) =>
         (answer?.accepted ? answer.atUs : failedUs) < Math.floor(nowUs / stepUs) * stepUs,

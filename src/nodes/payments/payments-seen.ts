@@ -2,7 +2,7 @@
 import type { Sent } from '../../kernel/index';
 import type { Arrow } from '../serving/details/arrows';
 import type { Period, Watched } from '../serving/details/contract';
-import { sentOf } from '../serving/details/sent';
+import { roundest, sentOf } from '../serving/details/sent';
 import { euros } from '../serving/phrases';
 import type { Payment, PaymentMessages } from './messages';
 
@@ -115,7 +115,7 @@ export function paymentsSeen({ recent }: Watched): SeenPayment[] {
   return [...seen.values()];
 }
 
-/** The followed one, or the first of late that was charged twice, or else tried again, or else any. */
+/** The followed one, or one of late that was charged twice, or else tried again, or else any. */
 export function followedIn(
   all: readonly SeenPayment[],
   { nowUs, secondUs, followed }: Watched,
@@ -124,14 +124,13 @@ export function followedIn(
     const fromUs = (Math.floor(nowUs / (sec * secondUs)) - back) * sec * secondUs;
     return all.filter(({ sinceUs }) => sinceUs >= fromUs);
   };
-  const late = since(HELD_SEC.troubled, 1);
+  const late = (isWanted: (one: SeenPayment) => boolean): SeenPayment | undefined =>
+    roundest(since(HELD_SEC.troubled, 1).filter(isWanted), ({ payment }) => payment.order);
   return (
     all.find(({ request }) => request === followed) ??
-    late.find(({ charges, isPaid }) => charges.length === 2 && isPaid) ??
-    late.find(({ charges }) => charges.length > 1) ??
-    late.find(({ lostAnswers, isPaid }) => lostAnswers === 1 && isPaid) ??
-    late.find(({ lostAnswers }) => lostAnswers > 0) ??
-    late.find(({ tries }) => tries > 1) ??
+    late(({ charges }) => charges.length > 1) ??
+    late(({ lostAnswers }) => lostAnswers > 0) ??
+    late(({ tries }) => tries > 1) ??
     since(HELD_SEC.calm, 1).at(0) ??
     all.at(-1)
   );

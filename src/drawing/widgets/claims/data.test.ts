@@ -121,7 +121,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     ]);
     const euros = (words = ''): number => Number(/€([\d,]+)/.exec(words)?.[1].replaceAll(',', ''));
     const { text, end } = pitfall.phones[0].items[1];
-    expect(euros(pitfall.rows[1].note?.words[0])).toBe(euros(text) - euros(end));
+    const replay = pitfall.rows.find(({ name }) => name === '+ replay');
+    expect(euros(replay?.note?.words[0])).toBe(euros(text) - euros(end));
   },
 };
 

@@ -154,6 +154,15 @@ export function latestRequest(
   return followedAmong(seen, some) ?? some.findLast(({ message }) => message.sentAtUs <= untilUs);
 }
 
+/**
+ * The first of those whose number has the most factors of two. Closed-loop runs send the same requests at slightly
+ * different times, so a fault hits a shifted range of them. Its first request differs, but this one seldom does.
+ */
+export function roundest<T>(some: readonly T[], numberOf: (one: T) => number): T | undefined {
+  const roundness = (one: T): number => numberOf(one) & -numberOf(one);
+  return some.toSorted((a, b) => roundness(b) - roundness(a)).at(0);
+}
+
 export const keyOf = ({ message }: Sent): number => clientFields(message).key ?? 0;
 
 /** Tells whether a reply has ended the attempt. */
