@@ -172,6 +172,8 @@ export interface KindNarration<S = unknown, P = unknown> {
    * in braces become links: `{c1}`.
    */
   whileGone?: (downtime: DowntimeContext) => string | null;
+  /** The harm metrics that the text of `whileGone` already quantifies. They are not told beside it. */
+  whileGoneTells?: readonly string[];
   /**
    * Describes effects of one of the kind's actions that client requests do not reveal; otherwise null. Ids in braces
    * become links.

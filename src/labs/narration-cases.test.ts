@@ -4,7 +4,11 @@ import { US_PER_S } from '../kernel/shared/time';
 import type { Fact } from '../run/narration/facts';
 import { narrateWithFacts } from '../run/narration/index';
 import { KINDS } from '../run/narration/ranking';
+import { textOf } from '../run/shared/narration-parts';
+import { diagnose, diagnoseDecisiveCall } from '../run/why/diagnosis';
 import { buildReplay } from '../run/why/index';
+import { scanRun } from '../run/why/scan';
+import { actionsUntil } from '../run/why/user-actions';
 import type { KnobValues } from '../scenario/model/build';
 import { loadAllParts } from '../scenario/model/parts';
 import { sessionOf } from './testing/runs';
@@ -137,6 +141,79 @@ it.each(CASES)(
 
 it('reaches every kind of fact', () => {
   expect(KINDS.filter((kind) => !reached.has(kind))).toEqual([]);
+});
+
+/** The variant, its inputs, the moment, what the text must say, and what it must not. */
+const TEXTS: [string, string, number, RegExp, RegExp][] = [
+  [
+    'scaling/horizontal-stateless',
+    '11.6s..17s spike clients 10x; 16s crash s4',
+    19.5,
+    /since the first fault.*\. The latest of them went to s4/,
+    /The requests went/,
+  ],
+  [
+    'scaling/horizontal-stateless',
+    '11.6s spike clients 10x; 16s crash s4',
+    20.3,
+    /The latest failed because the “servers” group rejects/,
+    /group servers/,
+  ],
+  [
+    'scaling/horizontal-stateless',
+    '11.583s spike clients 10x',
+    16.049,
+    /queued at s\d, and about as many at s\d/,
+    /latest/,
+  ],
+  ['cqrs/wait-for-version', '12s kill bus', 16.5, /are \d+ events behind/, /are missing/],
+  [
+    'health-checks/outlier-ejection',
+    '12.165s crash s4',
+    16.58,
+    /lb stopped routing to s4.*none in the last/,
+    /error rate/,
+  ],
+  ['service-mesh/plain-sidecars', '12s crash web', 16.6, /went to web, which is down/, /routes/],
+  [
+    'multi-level-cache/l1-l2',
+    '12.089s partition clients,browser,cdn,proxy,app1,app2,shared1,shared2 | buffer,disk',
+    16.577,
+    /timed out so far, and \d+ requests are in flight.*cannot reach buffer/,
+    /shared1 cannot/,
+  ],
+];
+
+it.each(TEXTS)('%s, %s: at %d s it says %s', { timeout: 60_000 }, (name, inputs, sec, says, omits) => {
+  const text = textOf(tell(name, inputs, sec).narration.parts);
+  expect(text).toMatch(says);
+  expect(text).not.toMatch(omits);
+});
+
+it('does not take a failure that a node has tolerated for the cause', { timeout: 60_000 }, () => {
+  const { narration } = tell(
+    'rate-limiting/leaky-bucket',
+    '12.3s kill store; 16.7s spike clients 10x',
+    21.25,
+  );
+  const text = textOf(narration.brief?.effects.flatMap(({ parts }) => parts) ?? []);
+  expect(text).toMatch(/api rejects requests/);
+  expect(text).not.toMatch(/went to store/);
+});
+
+it.each([
+  ['12s kill store', 'store'],
+  ['12s kill store; 16s spike clients 10x', 'api'],
+])('after %s, Why? traces the rejections by api to %s', { timeout: 60_000 }, (inputs, root) => {
+  const { session } = tell('rate-limiting/leaky-bucket', inputs, 21);
+  const scan = scanRun(session, 19 * US_PER_S, session.playheadUs);
+  const actions = actionsUntil(session, session.playheadUs);
+  const roots = scan.ended
+    .filter(
+      (one) => one.end?.status === 'rejected' && diagnoseDecisiveCall(scan, actions, one).node === 'api',
+    )
+    .map((one) => diagnose(scan, actions, one).node);
+  expect([...new Set(roots)]).toEqual([root]);
 });
 
 it('lets Why? explain a request of the present outage, with the same reason', () => {

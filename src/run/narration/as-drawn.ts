@@ -60,7 +60,9 @@ function diagramNameOf(
   if (!card) return null;
   // The name of a group of clients is a plural already.
   const areClients = model.groups.get(name)?.every((index) => model.nodes[index].kind.isSource === true);
-  return areClients === true ? [link(name, { node: card.front.id })] : say`the group ${name}`;
+  if (areClients === true) return [link(name, { node: card.front.id })];
+  // A plural before a singular verb would read as a mistake.
+  return name.endsWith('s') ? say`the “${name}” group` : say`the group ${name}`;
 }
 
 const nameIn = (part?: NarrationPart): string => (part?.link && 'node' in part.link ? part.link.node : '');

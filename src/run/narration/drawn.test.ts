@@ -66,7 +66,7 @@ it('says that requests still fail long after a failover', () => {
 it('speaks of no new primary when a replica dies', () => {
   const router = part('api', 'replica-router', { replicas: 'pg', readsFrom: 'primary' });
   expect(lineOf(systemOf(clients, router, replicas.slice(1)), 'kill pg2', 20)).toBe(
-    'pg2 was killed. No request fails: the other replicas do its work.',
+    'pg2 was killed. No request fails: another replica does its work.',
   );
 });
 

@@ -33,7 +33,9 @@ export interface Requests {
 
 /** `isNew`, here and below: it began after the action, and so may be its effect. */
 export type RequestFact = { requests: Requests } & (
-  | { kind: 'outage' | 'errors' | 'errorCount' | 'usualErrors' | 'tooEarly' | 'succeeding' }
+  | { kind: 'outage' | 'errorCount' | 'usualErrors' | 'tooEarly' | 'succeeding' }
+  /** `mostHang`: more requests hang than have timed out yet. */
+  | { kind: 'errors'; mostHang: boolean }
   /** Clients that the charts do not count. */
   | { kind: 'othersFail'; isOutage: boolean }
   /** Requests wait much longer than usual; when `stalled`, none succeeds. */
@@ -60,6 +62,8 @@ export interface Amount extends Total {
   usual: number;
   isNew: boolean;
   shares: readonly { id: string; count: number }[];
+  /** For the gauge of one node: the other members of its group at which it is about as high. */
+  peers?: readonly string[];
 }
 
 export interface Violation {
@@ -93,6 +97,11 @@ export type Remainder =
   | { kind: 'lag'; lacks: string; at: string | null }
   | { kind: 'down'; at: string | null };
 
+export interface ToldCause extends CommonCause {
+  /** The total of these requests spans several faults, so the earlier ones may have had another cause. */
+  isOfLatest: boolean;
+}
+
 type FactData =
   | RequestFact
   | { kind: 'silentClients' }
@@ -106,8 +115,8 @@ type FactData =
     }
   | { kind: 'harm' | 'pastHarm'; amount: Amount; succeeds?: boolean }
   /** A `plainCause` only says which node the requests have met, and a `linkCause` that they met the only fault. */
-  | { kind: 'cause' | 'plainCause' | 'linkCause'; cause: CommonCause }
-  | { kind: 'wait'; wait: Wait; says: NarrationPart[]; cause?: CommonCause }
+  | { kind: 'cause' | 'plainCause' | 'linkCause'; cause: ToldCause }
+  | { kind: 'wait'; wait: Wait; says: NarrationPart[]; cause?: ToldCause }
   | { kind: 'outOfMemory'; isNew: boolean }
   | ({ kind: 'leaderless' } & Leadership)
   | ({

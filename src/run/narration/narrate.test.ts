@@ -49,7 +49,7 @@ describe('the line', () => {
   it('counts from the first open fault, and does not blame the second for it', async () => {
     const lab = (await loadLab('health-checks')) ?? expect.fail();
     expect(lineOf(lab, 9, '5s crash lb', '8s crash s1')).toMatch(
-      /^s1 crashed\. lb is still down\..* No request succeeds: \d+ requests timed out since the first fault\. The requests went to lb, which is down\.$/,
+      /^s1 crashed\. lb is still down\..* No request succeeds: \d+ requests timed out since the first fault\. The latest of them went to lb, which is down\.$/,
     );
   });
 

@@ -90,6 +90,10 @@ export const FAULT_REASONS: readonly FailureCause['reason'][] = [
   'slowed',
 ];
 
+/** Whether the requests are the subject of a reason's clause. */
+export const isAboutRequests = (reason: FailureCause['reason']): boolean =>
+  CLAUSES[reason].startsWith('{they}');
+
 const PRONOUNS = { they: 'they', them: 'them', their: 'their' };
 const NOUNS = { they: 'the requests', them: 'requests', their: 'the requests’' };
 const SUBJECTS = {
@@ -97,11 +101,13 @@ const SUBJECTS = {
   short: PRONOUNS,
   alone: NOUNS,
   slow: { ...NOUNS, they: 'the slowest requests' },
+  latest: { ...NOUNS, they: 'the latest of them' },
 };
 
 /**
  * The cause as a clause, with node names in braces.
- * @param form `alone` needs no earlier mention of the requests, nor does `slow`, which is about the slowest of them
+ * @param form `alone` needs no earlier mention of the requests, nor does `slow`, which is about the slowest of them.
+ * `latest` follows a total
  */
 export function describeCause(
   { reason, part, others = [], what = '', limit = '' }: FailureCause,

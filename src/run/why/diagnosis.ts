@@ -61,8 +61,40 @@ export function belongsToHop(hop: Hop, { from, to, role, call, attempt }: Messag
 export const arrivalOf = ({ arrivals }: ScannedRequest, hop: Hop): Arrival | undefined =>
   arrivals.find(({ message }) => belongsToHop(hop, message));
 
-/** Of several attempts, diagnoses the first that a user action explains, or the last while the request waits; else the longest. */
+export const isTurnedAway = ({ end, answeredUs }: Hop): boolean =>
+  answeredUs !== null && ['rejected', 'failed', 'dropped'].includes(end);
+
+/**
+ * Finds the root of a request's outcome. That is the call which decided it, unless neither a fault nor a spike explains
+ * that call. Then a failure that was tolerated before may have caused it, as a cache that is down overloads a database.
+ */
 export function diagnose(scan: Scan, actions: readonly Clip[], request: ScannedRequest): Diagnosis {
+  const decisive = diagnoseDecisiveCall(scan, actions, request);
+  const hasSpike = actions.some(
+    (clip) =>
+      clip.input.action === 'spike' && overlaps(clip, request.start.atUs, requestEndUs(request, scan)),
+  );
+  if (decisive.blame || hasSpike) return decisive;
+  const first = diagnoseAttempts(scan, actions, request, false);
+  return first.blame ? first : decisive;
+}
+
+/** Finds the call that ended a request or took its time, past the failures that its nodes have tolerated. */
+export function diagnoseDecisiveCall(
+  scan: Scan,
+  actions: readonly Clip[],
+  request: ScannedRequest,
+): Diagnosis {
+  return diagnoseAttempts(scan, actions, request, true);
+}
+
+/** Of several attempts, diagnoses the first that a user action explains, or the last while the request waits; else the longest. */
+function diagnoseAttempts(
+  scan: Scan,
+  actions: readonly Clip[],
+  request: ScannedRequest,
+  skipsTolerated: boolean,
+): Diagnosis {
   const untilUs = requestEndUs(request, scan);
   const hops = hopsUntil(request, untilUs);
   const durationUs = (hop: Hop | null): number => (hop ? (hop.endedUs ?? untilUs) - hop.sentUs : 0);
@@ -82,10 +114,25 @@ export function diagnose(scan: Scan, actions: readonly Clip[], request: ScannedR
       ? children.findLast((child) => hopSucceeded(child) && ['read', 'get'].includes(child.type))
       : request.wrong?.name === 'lostWrites'
         ? children.findLast((child) => hopSucceeded(child) && child.type === 'write')
-        : (children.find(
-            (child) => !hopSucceeded(child) && child.end !== 'unneeded' && matters(child, hop),
-          ) ?? children.find((child) => durationUs(child) > durationUs(hop) / 2));
+        : (failedChild(hop, children) ?? children.find((child) => durationUs(child) > durationUs(hop) / 2));
     return next && !(isLost && !isStaleRead) ? deepest(next) : hop;
+  };
+  const groupOf = ({ to }: Hop): string => nodeOf(scan.traced.model, to).group;
+  const failedChild = (hop: Hop, children: readonly Hop[]): Hop | undefined => {
+    const failed = children.filter(
+      (child) => !hopSucceeded(child) && child.end !== 'unneeded' && matters(child, hop),
+    );
+    const first = failed.at(0);
+    if (!first || !skipsTolerated || hopSucceeded(hop)) return first;
+    // A retry is no sign that the failure was tolerated.
+    const later = failed.filter(
+      (child) => child.sentUs >= (first.endedUs ?? Infinity) && groupOf(child) !== groupOf(first),
+    );
+    return (
+      later.find((child) => isTurnedAway(hop) && isTurnedAway(child)) ??
+      later.find((child) => durationUs(child) > durationUs(hop) / 2) ??
+      first
+    );
   };
   // A call that began just before its caller timed out is not what took the time.
   const matters = (child: Hop, hop: Hop): boolean =>

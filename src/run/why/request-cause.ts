@@ -7,7 +7,7 @@ import { hopSucceeded } from '../trace/critical-path';
 import { missedCache } from './captions';
 import { isReason, type FailureCause } from './cause';
 import { blockerOf, stationOf } from './contention';
-import { diagnose, type Diagnosis } from './diagnosis';
+import { diagnoseDecisiveCall, isTurnedAway, type Diagnosis } from './diagnosis';
 import type { ScannedRequest } from './scan';
 import { waitAt } from './waits';
 import { findBlockedWrite } from './without-fault/blocked-write';
@@ -32,7 +32,7 @@ export function findRequestCause(
   actions: readonly Clip[],
   request: ScannedRequest,
 ): RequestCause {
-  const diagnosis = diagnose(evidence.scan, actions, request);
+  const diagnosis = diagnoseDecisiveCall(evidence.scan, actions, request);
   const { node, refusal, blame } = diagnosis;
   // Without a fault to blame, as in a spike, all faults must have ended.
   const faults = (blame ? [blame.act] : actions).filter(({ input }) => isFaultName(input.action));
@@ -151,10 +151,7 @@ function findLocalCause(evidence: Evidence, request: ScannedRequest, diagnosis: 
   const holder = evidence.node(node);
   const blocked = hop?.type === 'write' && findBlockedWrite(evidence, holder);
   if (blocked) return blocked;
-  const isTurnedAway = hop
-    ? hop.answeredUs !== null && ['rejected', 'failed', 'dropped'].includes(hop.end)
-    : request.end !== null;
-  if (isTurnedAway) {
+  if (hop ? isTurnedAway(hop) : request.end !== null) {
     const found = findRejectionReason(evidence, holder, request, hop ?? undefined);
     // The node may reject only a few requests.
     return { ...found, part: node, reason: found.reason === 'refuses' ? 'rejects' : found.reason };

@@ -238,6 +238,7 @@ export const kind = defineNode({
   narration: {
     whyWaiting: whyBusWaits,
     whileGone: withoutBus,
+    whileGoneTells: ['lag'],
   },
   unaffectedBy: { skew: 'uses positions, not time', slow: 'does no processing of its own' },
   roots: ['poll'],

@@ -144,7 +144,7 @@ export const kind = defineNode({
     published: reading.published.size,
     inFlight: [...hand.keys()].slice(0, 10),
   }),
-  narration: { whileGone, neededOnly: 'for events in an outbox' },
+  narration: { whileGone, whileGoneTells: ['outbox'], neededOnly: 'for events in an outbox' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['read'],
   steps: { events: { read: 'it is time for {me} to read the outbox' } },

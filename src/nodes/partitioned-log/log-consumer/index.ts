@@ -162,7 +162,7 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   narration: {
     whileGone: withoutConsumer,
-    spare: 'the others read its partitions',
+    spare: 'the rest of the group reads its partitions',
     events: [
       {
         metric: 'hangs',

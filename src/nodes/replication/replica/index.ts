@@ -65,7 +65,7 @@ export const kind = defineNode({
   summary,
   narration: {
     whyWaiting: (context) => waitForPrimary(context, context.params.group),
-    spare: 'the other replicas do its work',
+    spare: 'another replica does its work',
     replication: { groupParam: 'group', lagOf: lagBehindPrimary },
     whileGone: describeBlockedWrites,
     atRisk: ({ state, it, isGone, alsoGone }) => {

@@ -145,6 +145,7 @@ export const kind = defineNode({
   narration: {
     whyWaiting: whyEventsWait,
     whileGone: withoutBroker,
+    whileGoneTells: ['underway'],
   },
   unaffectedBy: { skew: 'compares no clocks' },
 });

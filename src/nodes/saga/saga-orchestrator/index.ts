@@ -303,6 +303,7 @@ export const kind = defineNode({
   narration: {
     whyWaiting: whyOrchestratorWaits,
     whileGone: withoutOrchestrator,
+    whileGoneTells: ['underway'],
     whenBack: orchestratorIsBack,
     events: [
       {

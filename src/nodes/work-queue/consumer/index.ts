@@ -288,7 +288,7 @@ export const kind = defineNode({
       return [{ message: id, attempt, sinceUs: job.startedAtUs }];
     }),
   }),
-  narration: { spare: 'the others do its work', whileGone: withoutCopy },
+  narration: { spare: 'another consumer does its work', whileGone: withoutCopy },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     events: {

@@ -3,10 +3,10 @@ import type { Wait } from '../../../kernel/narration';
 import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import { withLinks } from '../../shared/narration-parts';
 import { describeCause, FAULT_REASONS, type FailureCause } from '../../why/cause';
-import { findCommonCause, type AffectedRequests, type CommonCause } from '../../why/common-cause';
+import { findCommonCause, type AffectedRequests } from '../../why/common-cause';
 import { waitAt } from '../../why/waits';
 import { nodesIn, type NarrationContext } from '../context';
-import type { Fact, FactOf, RequestFact } from '../facts';
+import type { Fact, FactOf, RequestFact, ToldCause } from '../facts';
 
 const OUTCOMES: Readonly<Partial<Record<RequestFact['kind'], AffectedRequests['outcome']>>> = {
   outage: 'failed',
@@ -55,7 +55,8 @@ function affectedBy({ action, startUs }: NarrationContext, fact: RequestFact): A
         : expectedMs;
   // Clients may also just send less.
   const isUnharmed = fact.kind === 'idle' ? !errors : fact.kind === 'throughput' && !(now.p50Ms > slowMs);
-  const outcome = isUnharmed ? undefined : OUTCOMES[fact.kind];
+  const kind = fact.kind === 'errors' && fact.mostHang ? 'pending' : fact.kind;
+  const outcome = isUnharmed ? undefined : OUTCOMES[kind];
   return outcome
     ? {
         clients,
@@ -65,6 +66,13 @@ function affectedBy({ action, startUs }: NarrationContext, fact: RequestFact): A
         sinceUs: action.healedUs ?? startUs,
       }
     : null;
+}
+
+/** Whether the total of a fact began before the action, and under another fault. */
+function spansFaults({ action }: NarrationContext, fact: RequestFact): boolean {
+  const total = fact.kind === 'fallbacks' ? fact.total : fact.requests.errors;
+  const hasOthers = action.firstFaultUs < action.input.atUs || action.alsoOpen.length > 0;
+  return hasOthers && total !== null && total.count > total.sinceAction;
 }
 
 /** @param others the failures of clients that the charts do not count. The cause is told after them, so it is theirs too */
@@ -84,7 +92,11 @@ export function measureCause(
   const found = affected && findCommonCause(context.session, context.nowUs, affected, holdUs);
   if (!found) return null;
   const isUnnamed = found.reason === 'unreachable' && !context.visibility.isDrawn(found.part);
-  const cause: CommonCause = isUnnamed ? { ...found, reason: 'cutOff' } : found;
+  const cause: ToldCause = {
+    ...found,
+    reason: isUnnamed ? 'cutOff' : found.reason,
+    isOfLatest: affected.outcome !== 'slow' && [fact, charted].some((one) => spansFaults(context, one)),
+  };
   const { reason, wait } = cause;
   const { errors } = fact.requests;
   const hasStopped =
@@ -102,7 +114,7 @@ export function measureCause(
 }
 
 /** A node that is not drawn is called by its role. Null if it has none of its own. */
-function waitFact(context: NarrationContext, wait: Wait, cause?: CommonCause): FactOf<'wait'> | null {
+function waitFact(context: NarrationContext, wait: Wait, cause?: ToldCause): FactOf<'wait'> | null {
   const named = withLinks(wait.says).map((part) => {
     const role = context.ifDrawn([part]) ? null : context.roleOf(part.text);
     return role === null ? part : { text: role };

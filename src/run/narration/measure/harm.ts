@@ -151,7 +151,23 @@ export function measureHarm(context: NarrationContext): Extract<Fact, { amount: 
   );
   const excess = ({ count, usual }: Amount): number => (count - usual) / Math.sqrt(usual + 1);
   const facts = worst.map(({ fact }) => fact).sort((a, b) => excess(b.amount) - excess(a.amount));
-  return facts.find(({ kind }) => kind === 'harm') ?? facts.at(0) ?? null;
+  const fact = facts.find(({ kind }) => kind === 'harm') ?? facts.at(0);
+  return fact ? { ...fact, amount: { ...fact.amount, peers: peersOf(context, fact.amount) } } : null;
+}
+
+/** The other drawn members of a node's group whose gauge is about as high as its own. */
+function peersOf(context: NarrationContext, { harm, count, shares }: Amount): string[] {
+  const owner = context.nodes.find(({ id }) => id === shares.at(0)?.id);
+  const isAlike = (one: SimNode): boolean => {
+    const place = context.session.model.catalog.places.get(`${one.id}.${harm.metric}`);
+    return (
+      place?.type === 'gauge' && Math.abs(context.world.metrics.gauges[place.index] - count) <= count / 4
+    );
+  };
+  return context.nodes
+    .filter((one) => owner && one !== owner && context.groupOf(one) === context.groupOf(owner))
+    .filter((one) => one.up && context.visibility.isDrawn(one.id) && isAlike(one))
+    .map(({ id }) => id);
 }
 
 /** The sources by the words of their loss. A node that has left still counts. */

@@ -76,7 +76,9 @@ export function askDowntime(context: NarrationContext, kind: 'downtime' | 'comeb
   const victim = victimOf(context);
   const says =
     victim && askKind(context, victim, victim, context.action.healedUs === null ? 'whileGone' : 'whenBack');
-  return says ? { kind, says, nodes: [victim.id, ...nodesIn(says)] } : null;
+  if (!says) return null;
+  const metrics = kind === 'downtime' ? context.kindOf(victim).narration?.whileGoneTells : undefined;
+  return { kind, says, nodes: [victim.id, ...nodesIn(says)], metrics };
 }
 
 /** What a restarted or reconnected node still waits for, in the words of the first running node that has any. */

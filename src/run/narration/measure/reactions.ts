@@ -2,6 +2,7 @@
 import { OUT_OF_MEMORY } from '../../../kernel/lifecycle';
 import type { SimNode } from '../../../kernel/world';
 import { describeFate, userEntriesOf } from '../../../nodes/serving/user-entries';
+import { wiresOf } from '../../../scenario/model/warnings/wiring';
 import { fillTemplate } from '../../shared/narration-parts';
 import { nodesIn, type NarrationContext } from '../context';
 import type { Fact } from '../facts';
@@ -94,6 +95,16 @@ function transitionsSince({ marks, session: { model } }: NarrationContext, since
   });
 }
 
+/** Whether clients call a node that is down directly, so that it does not help them if another node avoids it. */
+function isBypassed({ session, nodes }: NarrationContext, { me, it }: Transition): boolean {
+  return (
+    nodes.some(({ id, up }) => id === it && !up) &&
+    wiresOf(session.model).some(
+      ({ from, to }) => from.kind.isSource === true && from.id !== me && to.length === 1 && to[0].id === it,
+    )
+  );
+}
+
 /** A transition that is still in effect, such as an open breaker. One about the newest fault's target comes first. */
 export function measureTransition(context: NarrationContext): Fact | null {
   const { input, alsoOpen } = context.action;
@@ -102,7 +113,9 @@ export function measureTransition(context: NarrationContext): Fact | null {
   const latest = new Map(
     transitionsSince(context, context.startUs).map((one) => [`${one.me} ${one.machine}`, one]),
   );
-  const newestFirst = [...latest.values()].sort((a, b) => b.atUs - a.atUs);
+  const newestFirst = [...latest.values()]
+    .filter((one) => !isBypassed(context, one))
+    .sort((a, b) => b.atUs - a.atUs);
   const current = newestFirst.filter(
     ({ me, it, atUs }) =>
       !isolated.includes(me) &&
@@ -114,7 +127,11 @@ export function measureTransition(context: NarrationContext): Fact | null {
     current.filter(({ it, atUs }) => atUs >= fault.atUs && affectedNodes(fault).includes(it)),
   );
   const isDrawn = ({ me }: { me: string }): boolean => context.visibility.isDrawn(me);
+  // What a node on the requests' path did about a fault says more than that a monitor has noticed it.
+  const isOnPath = ({ me }: Transition): boolean =>
+    context.nodes.some((one) => one.id === me && context.kindOf(one).narration?.neededOnly === undefined);
   const chosen =
+    about.find((one) => isDrawn(one) && one.it === about[0].it && isOnPath(one)) ??
     about.find(isDrawn) ??
     current.filter(isDrawn).find(({ it }) => !hit.flatMap(affectedNodes).includes(it)) ??
     about.find(({ me }) => context.roleOf(me) !== null);

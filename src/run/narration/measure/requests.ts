@@ -140,7 +140,10 @@ function classify(clients: Clients): RequestFact {
     if (isPending) return { kind: 'stalled', requests, isNew };
     if (now.inFlight === 0 && !findFallbacks(clients)) return idle;
   }
-  if (isFailing && !errors.isUsual) return { kind: 'errors', requests };
+  if (isFailing && !errors.isUsual) {
+    const hanging = isPending ? now.inFlight - baseline.inFlight : 0;
+    return { kind: 'errors', requests, mostHang: errors.reason === 'timedOut' && hanging > errors.count };
+  }
   if (isPending) return { kind: 'pending', requests, isNew };
   if (context.isTrafficOff) return idle;
   const degradation = isResuming

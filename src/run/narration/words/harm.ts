@@ -1,6 +1,6 @@
 /** The words for violated invariants, permanent losses and other harm. */
 import { US_PER_S } from '../../../kernel/shared/time';
-import { grouped, runningCount, uncounted } from '../../../nodes/serving/phrases';
+import { grouped, listed, runningCount, uncounted } from '../../../nodes/serving/phrases';
 import {
   briefForm,
   claim,
@@ -21,6 +21,7 @@ import { earlier, growthWords, periodWords, still, type Scene } from './onset';
 const TOGETHER_US = US_PER_S;
 /** While the run plays, the title of the invariant stands for a longer message. Three words are added to this one. */
 const MAX_BRIEF_WORDS = MAX_WORDS - 3;
+const MAX_PEERS = 3;
 
 function whereWords(shares: Amount['shares']): NarrationPart[] {
   if (shares.length < 2) return shares.flatMap(({ id }) => say` at ${node(id)}`);
@@ -39,9 +40,12 @@ export function levelWords({
   harm,
   shares,
   isNew,
-}: Pick<Amount, 'count' | 'harm' | 'shares' | 'isNew'>): NarrationPart[] {
+  peers = [],
+}: Pick<Amount, 'count' | 'harm' | 'shares' | 'isNew' | 'peers'>): NarrationPart[] {
   const [one, many] = [harm.one, harm.many].map((words) => (isNew ? words : still(words)));
-  return say`${parseAbridged(runningCount(count, one, many))}${whereWords(shares)}`;
+  const others = peers.length > MAX_PEERS ? 'others of its group' : listed(peers);
+  const also = peers.length > 0 ? [{ text: `, and about as many at ${others}`, brief: '' }] : [];
+  return say`${parseAbridged(runningCount(count, one, many))}${whereWords(shares)}${also}`;
 }
 
 export function harmWords(scene: Scene, { amount, succeeds }: FactOf<'harm' | 'pastHarm'>): Statement {

@@ -4,8 +4,8 @@ import { cardOf } from '../../../scenario/cards/cards';
 import { unitOf } from '../../../scenario/cards/palette';
 import { formatLatency, formatRate } from '../../../scenario/text/signal-format';
 import { claim, event, node, nodes, parseAbridged, say, withLinks } from '../../shared/narration-parts';
-import { describeCause, FAULT_REASONS } from '../../why/cause';
-import type { Fact, FactOf, Leadership, Remainder } from '../facts';
+import { describeCause, FAULT_REASONS, isAboutRequests } from '../../why/cause';
+import type { Fact, FactOf, Leadership, Remainder, ToldCause } from '../facts';
 import type { NarrationPart, Statement } from '../narration';
 import { formatSeconds } from '../quantities';
 import { damageWords, harmWords, levelWords } from './harm';
@@ -86,6 +86,19 @@ function retryWords(
   return { parts: say`a retry storm keeps the load high: ${load}`, brief: [brief] };
 }
 
+/** While the run plays there is no total, so a cause need not say which part of it it explains. */
+function causeWords(cause: ToldCause, ownWords?: NarrationPart[]): Statement {
+  const { reason, isOfLatest, affected } = cause;
+  const parts = ownWords ?? withLinks(describeCause(cause, affected.outcome === 'slow' ? 'slow' : 'alone'));
+  const brief = [FAULT_REASONS.includes(reason) ? event(parts) : claim(parts)];
+  if (!isOfLatest) return { parts, brief };
+  if (reason === 'leftover')
+    return { parts: say`the latest of them were sent before the fault ended`, brief };
+  if (isAboutRequests(reason)) return { parts: withLinks(describeCause(cause, 'latest')), brief };
+  const verb = affected.outcome === 'fallback' ? 'got a fallback' : 'failed';
+  return { parts: say`the latest ${verb} because ${parts}`, brief };
+}
+
 function remainderWords(scene: Scene, remainder: Remainder): Statement {
   switch (remainder.kind) {
     case 'catchUp':
@@ -121,12 +134,10 @@ export function factWords(scene: Scene, fact: Fact): Statement {
       return harmWords(scene, fact);
     case 'cause':
     case 'linkCause':
-    case 'plainCause': {
-      const parts = withLinks(
-        describeCause(fact.cause, fact.cause.affected.outcome === 'slow' ? 'slow' : 'alone'),
-      );
-      return FAULT_REASONS.includes(fact.cause.reason) ? pastWords(parts) : { parts };
-    }
+    case 'plainCause':
+      return causeWords(fact.cause);
+    case 'wait':
+      return fact.cause ? causeWords(fact.cause, fact.says) : { parts: fact.says };
     case 'silentClients':
       return { parts: say`no requests are sent${fromWords(ids)} now` };
     case 'outOfMemory':

@@ -10,6 +10,8 @@ import { isSpike } from '../spike';
 import { growthWords, periodWords, type Scene } from './onset';
 
 const MAX_NAMED_CLIENTS = 3;
+/** A time without errors that tells more than their rate before it. */
+const PAUSE_US = 1.5 * US_PER_S;
 
 const VERBS: Readonly<Record<ErrorReason, readonly [one: string, many: string, first?: string]>> = {
   timedOut: ['timed out', 'timed out', 'began to time out'],
@@ -150,10 +152,13 @@ function failureWords(scene: Scene, fact: RequestFact): Statement | null {
         brief: [...news, claim(silence)],
       };
     case 'errors': {
+      if (fact.mostHang) return { parts: say`${errors}, and ${pendingWords(unnamed)}`, brief: news };
       const { now, baseline } = requests;
       const fallbacks =
         now.fallback > 2 * baseline.fallback ? `, and ${formatRate(now.fallback)} req/s get a fallback` : '';
-      const detail = scene.tightness > 0 ? '' : errorRateWords(requests) || quietWords(requests);
+      const rate = scene.tightness > 0 ? '' : errorRateWords(requests) || quietWords(requests);
+      // The charts' window lags, so its rate would suggest that the errors go on.
+      const detail = (requests.errors?.quietUs ?? 0) >= PAUSE_US ? quietWords(requests) : rate;
       return { parts: say`${errors}${fallbacks || detail}`, brief: news };
     }
     case 'othersFail':
