@@ -2,6 +2,7 @@
 import { lastCountUs } from '../../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import { gridAt, windowStart, type SignalScope } from '../../../scenario/lab/signals';
+import { STUCK_MS } from '../../../scenario/text/signal-format';
 import { signalSourcesOf, type SignalSources } from '../../metrics/scope';
 import {
   countIn,
@@ -141,7 +142,7 @@ function classify(clients: Clients): RequestFact {
     if (now.inFlight === 0 && !findFallbacks(clients)) return idle;
   }
   if (isFailing && !errors.isUsual) {
-    const hanging = isPending ? now.inFlight - baseline.inFlight : 0;
+    const hanging = isPending && now.waitingMs >= STUCK_MS ? now.inFlight - baseline.inFlight : 0;
     return { kind: 'errors', requests, mostHang: errors.reason === 'timedOut' && hanging > errors.count };
   }
   if (isPending) return { kind: 'pending', requests, isNew };
