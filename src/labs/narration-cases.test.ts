@@ -205,7 +205,7 @@ it.each([
   ['12s kill store', 'store'],
   ['12s kill store; 16s spike clients 10x', 'api'],
 ])('after %s, Why? traces the rejections by api to %s', { timeout: 60_000 }, (inputs, root) => {
-  const { session } = tell('rate-limiting/leaky-bucket', inputs, 21);
+  const { session } = tell('rate-limiting/leaky-bucket', inputs, 21, { 'bot.ratePerSec': 100 });
   const scan = scanRun(session, 19 * US_PER_S, session.playheadUs);
   const actions = actionsUntil(session, session.playheadUs);
   const roots = scan.ended

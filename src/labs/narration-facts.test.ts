@@ -89,7 +89,9 @@ function minorityCauses(session: Session, facts: readonly Fact[]): string[] {
     const requests = recentlyAffected(scan, affected);
     const [evidence, actions] = [evidenceFor(scan, requests), actionsUntil(session, session.playheadUs)];
     const keys = requests.map((one) => causeKeys(evidence, findRequestCause(evidence, actions, one)));
-    const named = keys[requests.findIndex(({ number }) => number === example)];
+    // The example stays for a while, so it may be older than those requests.
+    const shown = scan.requests.get(example) ?? expect.fail('The example is not in the scan.');
+    const named = causeKeys(evidence, findRequestCause(evidenceFor(scan, [shown]), actions, shown));
     const share =
       Math.max(...named.map((key, way) => keys.filter((one) => one[way] === key).length)) / keys.length;
     return share > 1 / 2 ? [] : `${named[1]} is the cause of only ${share} of the requests`;

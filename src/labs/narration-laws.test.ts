@@ -208,7 +208,7 @@ it.each([
   ['live-voting', 'kill tally2', 'crash tally1', /No request fails: a tally without a partition/],
   ['multi-level-cache', 'spike clients 2x', 'crash disk', /^disk crashed\.(?!.*Caches serve)/],
   ['leader-lease', 'crash store', 'kill n1', /No request fails: requests do not need the leader/],
-  ['sharding', 'kill s1', 'crash s4', /No other shard has the keys of s1 and s4/],
+  ['sharding', 'kill s1', 'crash s4', /The latest failed because no other shard has the keys of s1 and s4/],
   ['chat', 'crash gateway1', 'isolate gateway2', /No other gateway is left/],
   ['cqrs', 'crash store', 'kill bus', /^bus was killed\.(?!.*still stored)/],
   ['cap', 'spike clients 2x', 'isolate ap2', /^ap2 was isolated\.(?!.*ap2 responds)/],
