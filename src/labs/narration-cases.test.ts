@@ -156,7 +156,7 @@ const TEXTS: [string, string, number, RegExp, RegExp][] = [
     'scaling/horizontal-stateless',
     '11.6s spike clients 10x; 16s crash s4',
     20.3,
-    /The latest failed because the “servers” group rejects/,
+    /The latest failed because the servers group rejects/,
     /group servers/,
   ],
   [

@@ -206,7 +206,11 @@ export function drawDetail(input: CardInput): Mark[] {
 export function drawAge({ summary, details, width }: CardInput): Mark[] {
   const { age = [] } = details.cards[summary.id] ?? {};
   const style: TextStyle = { size: 12, ink: 'ink', align: 'middle' };
-  return fitText(age, { x: width / 2, y: -3 }, width - 2 * RESERVED.button - PAD, style).flatMap((label) => [
+  // Arrows from above come in at the middle, so the age then keeps to the corner.
+  const isInCorner = details.arrows.some(({ to, across }) => to === summary.id && across !== undefined);
+  const words = isInCorner ? age.slice(-1) : age;
+  const x = isInCorner ? PAD + widthOf(words.at(0) ?? '', style) / 2 : width / 2;
+  return fitText(words, { x, y: -3 }, width - 2 * RESERVED.button - PAD, style).flatMap((label) => [
     box(around(label, widthOf(label.text, style) + PAD, 17), 9, { fill: 'ground', stroke: 'link', thick: 1 }),
     label,
   ]);

@@ -62,7 +62,7 @@ function diagramNameOf(
   const areClients = model.groups.get(name)?.every((index) => model.nodes[index].kind.isSource === true);
   if (areClients === true) return [link(name, { node: card.front.id })];
   // A plural before a singular verb would read as a mistake.
-  return name.endsWith('s') ? say`the “${name}” group` : say`the group ${name}`;
+  return name.endsWith('s') ? say`the ${name} group` : say`the group ${name}`;
 }
 
 const nameIn = (part?: NarrationPart): string => (part?.link && 'node' in part.link ? part.link.node : '');
