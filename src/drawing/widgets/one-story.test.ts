@@ -1,5 +1,5 @@
 /** Cards agree with the charts and the narration, over random faults in the variants. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { localTimeUs } from '../../kernel/lifecycle';
 import { US_PER_S } from '../../kernel/shared/time';
 import { isLong } from '../../kernel/testing/effort';
@@ -13,6 +13,7 @@ import { DERIVED_METRICS } from '../../run/metrics/metrics-of';
 import { countIn, signalsNow, storedWindows, type Span } from '../../run/metrics/signals';
 import { narrate } from '../../run/narration/index';
 import type { Session } from '../../run/session';
+import { waitAt } from '../../run/why/waits';
 import { PLAIN_GRID } from '../../scenario/lab/signals';
 import { loadAllParts } from '../../scenario/model/parts';
 import { cardSummary } from '../diagram/group-summary';
@@ -149,3 +150,30 @@ it.each(everyNth(await variantRuns(), 9, 4))(
   },
   120_000,
 );
+
+describe('after a partition', async () => {
+  const runs = await variantRuns();
+  const play = (name: string, fault: string) => {
+    const run = runs.find((one) => one.name === name);
+    const session = run && sessionOf(run.lab, { knobs: run.knobs, inputs: [`5s ${fault}`] });
+    session?.advance(9 * US_PER_S);
+    return run && session && { run, session };
+  };
+
+  it('a write waits for the database only if it has reached the cache', async (test) => {
+    const waits = async (fault: string) => {
+      const { run, session } = play('cache-patterns/write-through', fault) ?? test.skip();
+      return JSON.stringify((await cardsOf(session, run)).cards.cache).includes('waits for db');
+    };
+    expect([await waits('isolate db'), await waits('cut app<->cache')]).toEqual([true, false]);
+  });
+
+  it('only a router with a directory waits for a lookup', (test) => {
+    const blamesLookup = (name: string) => {
+      const { session } = play(name, 'isolate planner') ?? test.skip();
+      const router = session.sim.world.nodes[session.sim.indexOf('router')];
+      return waitAt(session.model, session.sim.world, router)?.reason === 'directoryAbsent';
+    };
+    expect(['sharding/directory', 'sharding/range'].map(blamesLookup)).toEqual([true, false]);
+  });
+});

@@ -4,6 +4,7 @@ import type { CacheEntry } from '../../patterns/cache/index';
 import type { Versioned } from '../../patterns/caching-strategies/index';
 import { versionsAt } from '../serving/acknowledged';
 import type { Watched } from '../serving/details/contract';
+import { areConnected } from '../serving/details/reach';
 import { keyWord, rowOf, valueWord, type Slot } from '../serving/details/slots';
 import { DATABASE } from '../serving/kinds';
 import type { Task } from './application/state';
@@ -23,9 +24,11 @@ export function usersOf({ world, node }: Watched): SeenNode[] {
 /** In real seconds: from when on a writer notices that it waits. */
 export const SLOW_WRITE_SEC = 0.4;
 
-/** The writes that these applications have not confirmed yet after such a time, the oldest first. */
-export function slowWrites({ nowUs, secondUs }: Watched, applications: readonly SeenNode[]): Task[] {
+/** The writes that can reach the cache, and that these applications have not confirmed after such a time. */
+export function slowWrites(seen: Watched, applications: readonly SeenNode[]): Task[] {
+  const { nowUs, secondUs } = seen;
   return applications
+    .filter(({ id }) => areConnected(seen.world, id, seen.node.id))
     .flatMap((node) => [...(stateOf(node, APPLICATION)?.tasks.values() ?? [])])
     .filter(
       ({ op, message }) => op === 'write' && message && nowUs - message.sentAtUs > SLOW_WRITE_SEC * secondUs,

@@ -1,6 +1,7 @@
 /** Why requests wait for a shard. */
 import type { Wait, WaitContext } from '../../kernel/index';
 import { waitForAbsent } from '../serving/waits';
+import { asksDirectory } from './shard-router/requests';
 import type { RouterState } from './shard-router/state';
 import type { ShardState } from './shard/state';
 
@@ -11,8 +12,9 @@ export function whyRouterWaits(
   const wait = (reason: string, says: string, ids: readonly string[]): Wait | null =>
     waitForAbsent(context, ids, { reason, of: 'requests', says });
   const owners = state.map?.ranges.map(({ owner }) => owner) ?? [];
+  const directories = asksDirectory(params, state) ? [params.directory] : [];
   return (
-    wait('directoryAbsent', 'every request begins with a lookup in', [params.directory]) ??
+    wait('directoryAbsent', 'every request begins with a lookup in', directories) ??
     wait('shardAbsent', 'no other shard has the keys of', owners)
   );
 }

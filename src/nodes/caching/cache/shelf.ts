@@ -1,11 +1,11 @@
 /** A small cache with all its places, in the order of eviction, as the followed read has met it. */
-import { US_PER_S, type Message, type ParamsOf } from '../../../kernel/index';
+import type { Message, ParamsOf } from '../../../kernel/index';
 import { peek, type EvictionPolicy } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Seen } from '../../serving/details/contract';
 import { keyOf } from '../../serving/details/sent';
 import { keyWord, scanNumber, type Shelf, type Slot, type Slots } from '../../serving/details/slots';
-import { LONG_LIFE_US } from '../copies';
+import { LONG_LIFE_US, secondsLeft } from '../copies';
 import { followed } from './detail-reader';
 import type { cacheParams } from './params';
 import { contentsOf, LOOKUPS, type CacheNodeState, type Contents, type Lookups } from './state';
@@ -145,7 +145,7 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
     if (lastRead(key)?.isHit && isLit) return { ...slot, state: 'hit', note: ['hit'] };
     if (scanNumber(seen, key) > 0)
       return { ...slot, state: 'dim', note: values ? [] : ['read once', 'once'] };
-    const note = [`idle ${Math.floor(idleUs / US_PER_S)} s`, 'idle'];
+    const note = [`idle ${secondsLeft(idleUs)}`, 'idle'];
     return idleUs < UNUSED_SEC * secondUs ? slot : { ...slot, state: 'warns', note };
   });
   const victims = outOf(seen, met);

@@ -122,7 +122,7 @@ export function summary(state: GatewayState, params: GatewayParams): NodeSummary
   return {
     headline: {
       value: { metric: 'served', stat: 'rate' },
-      unit: 'req/s',
+      unit: 'ok/s',
       help: 'successful requests per second, including logins',
     },
     chip: chipOf(state, params),

@@ -60,7 +60,7 @@ function route(ctx: RouterContext, state: RouterState, id: number): void {
   notePassed(ctx, state.passed, message, ctx.call(ctx.params.directory, 'lookup', { from, to }, options));
 }
 
-export function asksDirectory({ directory }: RouterContext['params'], { map }: RouterState): boolean {
+export function asksDirectory({ directory }: { readonly directory: string }, { map }: RouterState): boolean {
   return directory !== '' && map?.scheme === 'directory';
 }
 
