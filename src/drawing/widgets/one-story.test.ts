@@ -151,26 +151,26 @@ it.each(everyNth(await variantRuns(), 9, 4))(
   120_000,
 );
 
-describe('after a partition', async () => {
+describe.skipIf(process.env.FAULTLINE_LABS)('after a partition', async () => {
   const runs = await variantRuns();
   const play = (name: string, fault: string) => {
-    const run = runs.find((one) => one.name === name);
-    const session = run && sessionOf(run.lab, { knobs: run.knobs, inputs: [`5s ${fault}`] });
-    session?.advance(9 * US_PER_S);
-    return run && session && { run, session };
+    const run = runs.find((one) => one.name === name) ?? expect.fail(`There is no variant ${name}.`);
+    const session = sessionOf(run.lab, { knobs: run.knobs, inputs: [`5s ${fault}`] });
+    session.advance(9 * US_PER_S);
+    return { run, session };
   };
 
-  it('a write waits for the database only if it has reached the cache', async (test) => {
+  it('a write waits for the database only if it has reached the cache', async () => {
     const waits = async (fault: string) => {
-      const { run, session } = play('cache-patterns/write-through', fault) ?? test.skip();
+      const { run, session } = play('cache-patterns/write-through', fault);
       return JSON.stringify((await cardsOf(session, run)).cards.cache).includes('waits for db');
     };
     expect([await waits('isolate db'), await waits('cut app<->cache')]).toEqual([true, false]);
   });
 
-  it('only a router with a directory waits for a lookup', (test) => {
+  it('only a router with a directory waits for a lookup', () => {
     const blamesLookup = (name: string) => {
-      const { session } = play(name, 'isolate planner') ?? test.skip();
+      const { session } = play(name, 'isolate planner');
       const router = session.sim.world.nodes[session.sim.indexOf('router')];
       return waitAt(session.model, session.sim.world, router)?.reason === 'directoryAbsent';
     };
