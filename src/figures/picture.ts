@@ -2,9 +2,10 @@
 import { drawStill, type RunSnapshot, type Still, type StillLayout } from '../drawing/stills/still';
 import { invariantStatuses } from '../kernel/invariant';
 import { providesView, snapshotNode, viewOfSummary } from '../run/cards/summaries';
+import { headlineSpan } from '../run/metrics/signals';
 import { clipsOf } from '../run/shared/log';
 import type { Session } from '../run/session';
-import type { StepGrid } from '../scenario/lab/signals';
+import { gridAt, type StepGrid } from '../scenario/lab/signals';
 import type { Lab } from '../scenario/lab/types';
 import { packLinks, packMessages } from '../frames/frame';
 import { detailsOf } from '../frames/details';
@@ -18,12 +19,13 @@ export const ROOMS = {
 export function snapshotOf(lab: Lab, session: Session, step?: StepGrid): RunSnapshot {
   const { sim, model, playheadUs: nowUs } = session;
   const position = { branch: '', us: nowUs, events: sim.world.events };
+  const window = headlineSpan(session, gridAt(step, nowUs));
   return {
     lab,
     position,
     opened: describeRun(model, []),
     detailsOf: (cards) => detailsOf(session, { cards, names: lab.names ?? {} }, () => undefined, { step }),
-    summaries: sim.world.nodes.map((node) => viewOfSummary(sim, node, nowUs, step)),
+    summaries: sim.world.nodes.map((node) => viewOfSummary(sim, node, nowUs, window)),
     clips: clipsOf(session.branch.inputs, session.marks),
     traffic: { position, links: packLinks(sim), ...packMessages(sim, nowUs, 0) },
     pictures: (name, ask) =>

@@ -89,7 +89,7 @@ export class SnapshotWriter {
       isSnapshot: true,
       hasStateChange,
       window: this.window,
-      summaries: this.changedSummaries(charts),
+      summaries: this.changedSummaries(),
       ...this.newHistory(),
       refusals: session.refusals.take().map(({ sentence }) => sentence),
       ...(narration !== undefined && { narration }),
@@ -122,11 +122,11 @@ export class SnapshotWriter {
     };
   }
 
-  private changedSummaries({ step }: ChartContext): SummaryView[] {
+  private changedSummaries(): SummaryView[] {
     const { sim, playheadUs } = this.session;
     const changed: SummaryView[] = [];
     for (const node of sim.world.nodes) {
-      const summary = viewOfSummary(sim, node, playheadUs, step);
+      const summary = viewOfSummary(sim, node, playheadUs, this.window);
       const text = JSON.stringify(summary);
       if (this.sentSummaries.get(node.id) === text) continue;
       this.sentSummaries.set(node.id, text);

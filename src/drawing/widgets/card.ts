@@ -61,7 +61,7 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
   const header = {
     id: noun !== '' && width >= 260 ? `${noun} ${summary.id}` : summary.id,
     isFaulty,
-    said: summary.life === 'down' ? null : (said ?? headline),
+    said: summary.life === 'down' && said?.value !== '–' ? null : (said ?? headline),
   };
   if (isFaulty) {
     const stateStyle: TextStyle = { ink: nodeLook(summary).label ?? 'you', isBold: true, size: 15 };

@@ -151,11 +151,11 @@ it.each(everyNth(await variantRuns(), 9, 4))(
   120_000,
 );
 
-describe.skipIf(process.env.FAULTLINE_LABS)('after a partition', async () => {
+describe.skipIf(process.env.FAULTLINE_LABS)('after a fault', async () => {
   const runs = await variantRuns();
-  const play = (name: string, fault: string) => {
+  const play = (name: string, fault: string, ...later: string[]) => {
     const run = runs.find((one) => one.name === name) ?? expect.fail(`There is no variant ${name}.`);
-    const session = sessionOf(run.lab, { knobs: run.knobs, inputs: [`5s ${fault}`] });
+    const session = sessionOf(run.lab, { knobs: run.knobs, inputs: [`5s ${fault}`, ...later] });
     session.advance(9 * US_PER_S);
     return { run, session };
   };
@@ -166,6 +166,29 @@ describe.skipIf(process.env.FAULTLINE_LABS)('after a partition', async () => {
       return JSON.stringify((await cardsOf(session, run)).cards.cache).includes('waits for db');
     };
     expect([await waits('isolate db'), await waits('cut app<->cache')]).toEqual([true, false]);
+  });
+
+  it('an error on a phone fades once the charts show no more errors', async () => {
+    const { run, session } = play('scaling/vertical', 'isolate clients', '9s heal');
+    const phones = [];
+    for (const sec of [9, 14]) {
+      session.advance(sec * US_PER_S);
+      const screen = (await cardsOf(session, run)).cards.clients?.widgets.find((one) => one.is === 'screen');
+      const { errors } = signalsNow(session, run.scope, PLAIN_GRID);
+      phones.push([screen?.verdict?.stress, errors > 0, screen?.past === true]);
+    }
+    expect(phones).toEqual([
+      ['hurts', true, false],
+      ['hurts', false, true],
+    ]);
+  });
+
+  it('the lag of a coordinator that is down is a dash', async () => {
+    const { name } = runs.find((one) => one.name.startsWith('partitioned-log')) ?? expect.fail();
+    const { run, session } = play(name, 'crash group');
+    const [input] = inputsOf(session, await cardsOf(session, { ...run, opened: [{ id: 'group' }] }));
+    const texts = flattenMarks(drawDetail(input)).flatMap((mark) => (mark.is === 'text' ? mark.text : []));
+    expect(texts).toEqual(expect.arrayContaining(['–', 'total lag']));
   });
 
   it('only a router with a directory waits for a lookup', () => {

@@ -170,6 +170,10 @@ function drawSections(kind: KindDetail, node: SimNode, context: Watched): Map<st
   return widgetsBySection;
 }
 
+function headWhenDown({ saysWhenDown: says }: KindDetail): Pick<CardDetail, 'said'> | null {
+  return says === undefined ? null : { said: { value: '–', says } };
+}
+
 function recentEntries(session: Session): TraceEntry[] {
   const [entries, { events }] = [[] as TraceEntry[], session.sim.world];
   if (events > 0)
@@ -235,7 +239,7 @@ export function viewOfDetails(
     }
     const sections = drawSections(kind, node, baseContext);
     const seen = shows.length > 0 ? baseContext : { ...baseContext, shows: [...sections.keys()] };
-    const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : null;
+    const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : headWhenDown(kind);
     const [follows, period] = [kind.follows?.(seen), kind.period?.(seen)];
     const detail = {
       ...head,
@@ -251,7 +255,8 @@ export function viewOfDetails(
         wires.push({ ...wire, isFaulty: hasFault(session, wire) });
     }
   }
-  const held = heldToPresent(session, options.withholdsCause ? drafts.map(withoutExplanations) : drafts);
+  const shown = options.withholdsCause ? drafts.map(withoutExplanations) : drafts;
+  const held = heldToPresent(session, shown, Boolean(step));
   return {
     nowUs: session.playheadUs,
     cards: Object.fromEntries(held.map(({ id, detail }) => [id, detail])),

@@ -57,12 +57,18 @@ function showsTrouble({ verdict, status, items }: Screen): boolean {
   );
 }
 
+/** Whether requests failed in the time of an example that ended before the charts' window, and none has since. */
+function hasRecovered({ count, nowUs, window }: Watched, fromUs: number, untilUs: number): boolean {
+  const errorsSince = (us: number): number => count('errorsPerSec', nowUs - us);
+  return untilUs < window.fromUs && errorsSince(window.fromUs) === 0 && errorsSince(fromUs) > 0;
+}
+
 /** @param path the arrows of all cards that follow the same example */
-function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | undefined {
+function pastOf(session: Session, draft: Draft, path: readonly Arrow[], isInStep: boolean): Past | undefined {
   const { nowUs, secondUs } = draft.seen;
   const { fromUs = 0, untilUs } = draft.detail.period ?? {};
   const screens = draft.detail.widgets.filter((widget) => widget.is === 'screen');
-  // The damage that a fault has done to a user lasts, so it stays in colour.
+  // The damage that a fault has done to a user lasts, so it stays in colour while requests fail.
   const isTrouble = screens.some(showsTrouble);
   const isGoodNews = !isTrouble && screens.some(({ items }) => items.length > 0);
   const around = isGoodNews && obstacleAround(session, presentNodesNamed(session, draft.id));
@@ -73,6 +79,7 @@ function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | 
     const isLast = nowUs - untilUs > SILENT_SEC * secondUs;
     if (obstacle && (obstacle.sinceUs > fromUs || isLast) && !isTrouble) return { untilUs, obstacle };
     if (nowUs - untilUs > OLD_SEC * secondUs) return { untilUs };
+    if (isTrouble && !isInStep && hasRecovered(draft.seen, fromUs, untilUs)) return { untilUs };
   }
   return undefined;
 }
@@ -151,8 +158,11 @@ function presentDetail(session: Session, { id, seen, detail }: Draft, past: Past
     : { ...detail, age, widgets, past: true };
 }
 
-/** @param all the drafts of all expanded cards */
-export function heldToPresent(session: Session, all: readonly Draft[]): Draft[] {
+/**
+ * @param all the drafts of all expanded cards
+ * @param isInStep a lesson step plays, whose example is its result and so outlasts a recovery
+ */
+export function heldToPresent(session: Session, all: readonly Draft[], isInStep: boolean): Draft[] {
   const drafts = all.map((draft) => withoutGoneUser(session, draft));
   return drafts.map((draft) => {
     const { follows } = draft.detail;
@@ -161,6 +171,7 @@ export function heldToPresent(session: Session, all: readonly Draft[]): Draft[] 
       session,
       draft,
       alike.flatMap(({ arrows }) => arrows),
+      isInStep,
     );
     return {
       ...draft,

@@ -16,7 +16,7 @@ import type { ScalingPhase } from '../../kernel/shared/removal';
 import { US_PER_S } from '../../kernel/shared/time';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
-import { gridAt, type StepGrid } from '../../scenario/lab/signals';
+import { PLAIN_GRID } from '../../scenario/lab/signals';
 import { measure } from '../metrics/measure';
 import { lookUpMetric } from '../metrics/metrics-of';
 import { signalSourcesOf } from '../metrics/scope';
@@ -89,12 +89,12 @@ export interface SummaryView {
   getsOld?: true;
 }
 
-/** The summary of a node at the playhead. @param step the charts' time windows while a lesson step plays */
+/** The summary of a node at the playhead. @param window the charts' window, which all cards of a frame share */
 export function viewOfSummary(
   sim: Simulation,
   node: SimNode,
   playheadUs: number,
-  step?: StepGrid | null,
+  window: Span = headlineSpan({ model: sim.model, sim, playheadUs }, PLAIN_GRID),
 ): SummaryView {
   const kind = sim.kindOf(node);
   const lifecycleStatus = !node.present ? 'absent' : node.up ? 'up' : 'down';
@@ -102,11 +102,9 @@ export function viewOfSummary(
     ? kind.summary(node.state, node.params, node.policies, sim.world.nodes, localTimeUs(node, playheadUs))
     : { headline: { value: '', unit: '', help: '' }, meters: [] };
   const run = { model: sim.model, sim, playheadUs };
-  const grid = gridAt(step, playheadUs);
-  let window: Span | undefined;
   const read = (value: number | string | Reading): number | string =>
-    typeof value === 'object' ? readMetric(run, node.id, value, (window ??= headlineSpan(run, grid))) : value;
-  const currentSignals = (): Signals => signalsNow(run, { node: node.id }, grid);
+    typeof value === 'object' ? readMetric(run, node.id, value, window) : value;
+  const currentSignals = (): Signals => signalsNow(run, { node: node.id }, window);
   const { value } = summary.headline;
   return {
     id: node.id,

@@ -19,7 +19,7 @@ import {
   type SignalScope,
 } from '../../scenario/lab/signals';
 import type { Session } from '../session';
-import { DERIVED_METRICS, lookUpMetric } from './metrics-of';
+import { countOf } from './metrics-of';
 import { signalSourcesOf, type SignalSources } from './scope';
 
 export const ERROR_REASONS = ['rejected', 'timedOut', 'failed', 'dropped', 'lost'] as const;
@@ -73,15 +73,10 @@ export function countIn(windows: readonly FastWindow[], counters: readonly numbe
 }
 
 /** The growth of a counter in a span of whole windows, as the charts count it. */
-export function countInSpan(run: MeasuredRun, name: string, { fromUs, toUs }: Span): number {
-  const windows = storedWindows(run, fromUs).filter((one) => one.fromUs >= fromUs && one.fromUs < toUs);
-  const count = (names: readonly string[]): number =>
-    countIn(
-      windows,
-      names.map((one) => lookUpMetric(run.model, one).index),
-    );
-  const derived = Object.hasOwn(DERIVED_METRICS, name) ? DERIVED_METRICS[name] : { plus: [name], minus: [] };
-  return count(derived.plus) - count(derived.minus);
+export function countInSpan({ model, sim }: MeasuredRun, name: string, { fromUs, toUs }: Span): number {
+  const { metrics } = sim.world;
+  // Only an event closes a window, so the open one has no counts after `closesAtUs`, wherever the playhead is.
+  return countOf(model, metrics, name, fromUs, toUs, metrics.closesAtUs);
 }
 
 /** The indices of the counters of the requests that ended with one of these statuses. */
@@ -242,9 +237,10 @@ export function headlineSpan(run: MeasuredRun, grid: Grid): Span {
 /**
  * The headline figures of charts, cards and narration, which end with the last complete window. `inFlight` and
  * `waitingMs` are gauges, so they are read at the playhead, like the queues on the node cards.
+ * @param period the charts' grid, or its `headlineSpan` if the caller has that already
  */
-export function signalsNow(run: MeasuredRun, scope: SignalScope, grid: Grid): Signals {
-  const span = headlineSpan(run, grid);
+export function signalsNow(run: MeasuredRun, scope: SignalScope, period: Grid | Span): Signals {
+  const span = 'windowUs' in period ? headlineSpan(run, period) : period;
   const [sources, stored] = [signalSourcesOf(run.model, scope), storedWindows(run, span.fromUs)];
   const windows = stored.filter((window) => window.fromUs >= span.fromUs && window.fromUs < span.toUs);
   return {

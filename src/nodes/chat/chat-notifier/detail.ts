@@ -1,7 +1,8 @@
 /** The detail view of the notifier: the fields of the last event, against those that it knows. */
 import { compareWithV1 } from '../../../patterns/chat/index';
-import { defineDetail, type Seen } from '../../serving/details/contract';
+import { defineDetail, type Period, type Seen, type Watched } from '../../serving/details/contract';
 import type { Log, LogEntry } from '../../serving/details/log';
+import { sentOf } from '../../serving/details/sent';
 import type { Strip } from '../../serving/details/widgets';
 import { CHAT_NOTIFIER } from '../kinds';
 import type { NotifierState } from './state';
@@ -25,11 +26,21 @@ function fields({ state: { lastEvent } }: Seen<NotifierState>): Log {
   return { ...list, entries: entries.map((entry, at) => ({ ...entry, at })) };
 }
 
+/** When the last event of a conversation arrived. Those of presence have a `key`, and are not shown. */
+function period(seen: Watched): Period | undefined {
+  const last = sentOf(seen).findLast(({ message: { to, type, body }, arrivedUs }) => {
+    const isDelivered = to === seen.node.id && type === 'delivery' && arrivedUs !== undefined;
+    return isDelivered && !('key' in Object((body as { message?: unknown }).message));
+  });
+  return last && { fromUs: last.message.sentAtUs, untilUs: last.arrivedUs };
+}
+
 export const detail = defineDetail({
   kind: CHAT_NOTIFIER,
   head: ({ state }: Seen<NotifierState>) => ({
     setting: 'knows only v1',
     ...(!state.hasReadLast && { strip: UNREADABLE }),
   }),
+  period,
   parts: { fields },
 });

@@ -226,7 +226,7 @@ function summary({ durable, held, waiting }: PeerReplicaState): NodeSummary {
   return {
     headline: {
       value: { metric: 'served', stat: 'rate' },
-      unit: 'req/s',
+      unit: 'ok/s',
       help: 'reads and writes served',
     },
     chip:

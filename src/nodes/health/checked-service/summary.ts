@@ -11,7 +11,7 @@ export function summary(state: CheckedServiceState, params: CheckedContext['para
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: 'req/s',
+      unit: 'ok/s',
       help: 'throughput: successful requests per second',
     },
     chip: chipOf(state),

@@ -12,6 +12,8 @@ import {
 } from '../partition-seen';
 import { lagOf } from './state';
 
+const LAG = 'total lag';
+
 function committedRow(one: SeenPartition): LogRow[] {
   const { reader, done, committed, isDown, next } = one;
   const early = isDown || next ? 'harm' : 'tentative';
@@ -43,8 +45,9 @@ export const detail = defineDetail({
     const lag = lagOf(seen.state, seen.nowUs);
     return {
       setting: moment ? `the committed offset ${moment}` : 'group coordinator: stores the offsets',
-      said: { value: Number.isNaN(lag) ? '–' : lag, says: 'total lag' },
+      said: { value: Number.isNaN(lag) ? '–' : lag, says: LAG },
     };
   },
+  saysWhenDown: LAG,
   lasting: { committed: (seen: Watched) => logOf(partitionSeen(seen), committedRow) },
 });

@@ -251,7 +251,7 @@ function summary({ underway, note }: PaymentServiceState, { keys }: ServiceConte
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: 'req/s',
+      unit: 'ok/s',
       help: 'payments made per second',
     },
     chip: CHIPS[keys],

@@ -13,7 +13,7 @@ export function summary(state: QuorumNodeState, params: QuorumParams): NodeSumma
   return {
     headline: {
       value: { metric: 'coordinated', stat: 'rate' },
-      unit: 'req/s',
+      unit: 'accepted/s',
       help: 'reads and writes coordinated per second',
     },
     chip: splitChip(state, params) ?? {

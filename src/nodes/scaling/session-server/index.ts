@@ -229,8 +229,8 @@ function summary({ station, sessions }: SessionServerState, params: ServerContex
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: 'req/s',
-      help: 'responses per second',
+      unit: 'ok/s',
+      help: 'successful responses per second',
     },
     chip: params.inMemory
       ? { text: counted(sessions.size, 'session'), tone: 'muted' }

@@ -110,6 +110,8 @@ export interface KindDetail<S = unknown, P = unknown> {
    * after a fault end at that fault. Without it, an arrow to or from a dead node counts as sent before the fault.
    */
   period?: (seen: Watched<P>) => Period | undefined;
+  /** The label of the header's figure, which a node that is down keeps beside a dash. */
+  saysWhenDown?: string;
   /** The messages of that example, oldest first. */
   arrows?: (seen: Watched<P>) => readonly Arrow[];
 }
