@@ -182,6 +182,42 @@ const TEXTS: [string, string, number, RegExp, RegExp][] = [
     /timed out so far, and \d+ requests are in flight.*cannot reach buffer/,
     /shared1 cannot/,
   ],
+  [
+    'idempotency/no-keys',
+    '12.662s partition clients | pay1,ledger; 17.803s kill ledger',
+    22.68,
+    /clients cannot reach pay1/,
+    /wait for ledger/,
+  ],
+  [
+    'cache-eviction/lru',
+    '12.912s partition readers | cache,db; 18.099s kill readers',
+    22.912,
+    /no client sends requests now/,
+    /cannot reach/,
+  ],
+  [
+    'social-feed/hybrid-by-followers',
+    '13.431s isolate readers; 18.237s kill readers',
+    22.705,
+    /readers was killed/,
+    /cannot reach/,
+  ],
+  [
+    'consistent-hashing/modulo',
+    '12.177s partition clients,router | node-0,node-1,node-2,node-3,node-4,db',
+    17.075,
+    /router cannot reach node-0, node-1, node-2, node-3 and node-4/,
+    /latest/,
+  ],
+  ['work-queue/at-least-once', '12.521s..17.406s kill ledger', 22.447, /may not be over yet/, /is not over/],
+  [
+    'observability/head-sampling',
+    '13.283s partition clients,auth,stock,catalog,front,orders,pay | collector',
+    18.172,
+    /[Nn]o trace is kept any more/,
+    /recovered/,
+  ],
 ];
 
 it.each(TEXTS)('%s, %s: at %d s it says %s', { timeout: 60_000 }, (name, inputs, sec, says, omits) => {

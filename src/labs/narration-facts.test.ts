@@ -14,6 +14,7 @@ import { causeKeys, evidenceFor, recentlyAffected } from '../run/why/common-caus
 import { findRequestCause } from '../run/why/request-cause';
 import { scanRun } from '../run/why/scan';
 import { actionsUntil } from '../run/why/user-actions';
+import { waitAt } from '../run/why/waits';
 import type { SignalScope } from '../scenario/lab/signals';
 import { loadAllParts } from '../scenario/model/parts';
 import { randomTrial, variantRuns } from './testing/variant-trials';
@@ -109,7 +110,9 @@ function hiddenNames(session: Session, scope: SignalScope, { narration, facts }:
     .map((name) => `${name} is not drawn`);
 }
 
-it.each(everyNth(await variantRuns(), 7))('the facts of $name are true', { timeout: 600_000 }, (run) => {
+const runs = await variantRuns();
+
+it.each(everyNth(runs, 7))('the facts of $name are true', { timeout: 600_000 }, (run) => {
   const { lab, scope } = run;
   const problems = SEEDS.flatMap((seed) => {
     const { knobs, inputs, moments } = randomTrial(run, seed);
@@ -130,3 +133,26 @@ it.each(everyNth(await variantRuns(), 7))('the facts of $name are true', { timeo
   });
   expect(problems).toEqual([]);
 });
+
+it.each(everyNth(runs, 14))(
+  'no cause outlasts the clients of $name',
+  { timeout: 60_000 },
+  ({ lab, knobs, scope }) => {
+    const { model, sim } = sessionOf(lab, { knobs });
+    const present = model.nodes.filter((_, index) => sim.world.nodes[index].present);
+    const clients = present.filter(({ kind }) => kind.isSource).map(({ id }) => id);
+    const last = present.findLast(({ kind }) => !kind.isSource);
+    if (clients.length === 0 || !last) return;
+    const inputs = [...clients.flatMap((id) => [`2s isolate ${id}`, `8s kill ${id}`]), `7s kill ${last.id}`];
+    const session = sessionOf(lab, { knobs, inputs });
+    session.advance(10 * US_PER_S);
+    const { world } = session.sim;
+    const facts = narrateWithFacts(session, { scope, step: null })?.facts ?? [];
+    expect(facts.filter((fact) => 'cause' in fact && fact.cause)).toEqual([]);
+    const isIdle = world.nodes.every(({ calls }) =>
+      calls.every(({ id, request }) => id === 0 || request === 0),
+    );
+    const waits = isIdle ? world.nodes.flatMap((one) => waitAt(session.model, world, one) ?? []) : [];
+    expect(waits.filter(({ of }) => typeof of === 'string')).toEqual([]);
+  },
+);

@@ -8,6 +8,7 @@ import { sessionOf } from '../../labs/testing/runs';
 import { everyNth } from '../../labs/testing/sample';
 import { randomTrial, variantRuns, type VariantRun } from '../../labs/testing/variant-trials';
 import type { Effect } from '../../protocol/messages';
+import { advanceForecast, beginForecast } from '../../run/metrics/forecast';
 import { chartRowData } from '../../run/metrics/row';
 import type { Fact, Remainder } from '../../run/narration/facts';
 import { narrateWithFacts } from '../../run/narration/index';
@@ -18,7 +19,7 @@ import { loadAllParts } from '../../scenario/model/parts';
 import { formatLatency, formatRate, STUCK_MS } from '../../scenario/text/signal-format';
 import { formatLessonNumber } from '../text/lesson-narration';
 import { effectFor } from './effect';
-import { rangeAt } from './ranges';
+import { forecastRange, rangeAt } from './ranges';
 import { chartScope, rowRequestOf, type RowConfig } from './request';
 import { rowOf, type Row } from './row';
 import { SteadyCharts } from './steady';
@@ -95,7 +96,9 @@ function expectToldNumber({ first }: Row, facts: readonly Fact[], place: string)
 
 let comparisons = 0;
 
-it.each(everyNth(await variantRuns(), 14, 3))(
+const runs = await variantRuns();
+
+it.each(everyNth(runs, 14, 3))(
   'the first chart of $name has the number of the most important effect',
   { timeout: 600_000 },
   (run) => {
@@ -117,6 +120,26 @@ it.each(everyNth(await variantRuns(), 14, 3))(
 it.skipIf(process.env.FAULTLINE_LABS)('has compared the first chart with the narration', () => {
   expect(comparisons).toBeGreaterThan(10);
 });
+
+it.each(runs.filter(({ name }) => name === 'idempotency/no-keys'))(
+  'a forecast in $name begins with the failed requests only if some fail',
+  ({ lab, lesson, variant, knobs }) => {
+    const titles = [[], ['6s isolate clients']].map((inputs) => {
+      const session = sessionOf(lab, { knobs, inputs });
+      session.advance(5 * US_PER_S);
+      const input = {
+        ...rowInputAt(session, lab, subjectOf(lab, lesson, null, 0, variant)),
+        range: forecastRange(session.playheadUs),
+      };
+      const request = rowRequestOf(input, input.range, session.playheadUs, true);
+      const ahead = beginForecast(session, []);
+      advanceForecast(ahead, input.range.toUs, () => true);
+      const forecast = { words: 'forecast', data: chartRowData(ahead, request) };
+      return rowOf({ ...input, data: chartRowData(session, request), forecast }).first[0].title;
+    });
+    expect(titles.map((title) => title === 'Requests failed')).toEqual([false, true]);
+  },
+);
 
 describe('while the run plays', () => {
   const EFFECTS: Record<string, Effect> = {

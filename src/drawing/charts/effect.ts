@@ -1,9 +1,10 @@
 /** How the first chart shows the effect that the narration tells. */
-import type { Effect, Narration } from '../../protocol/messages';
+import type { ChartRowData, Effect, Narration } from '../../protocol/messages';
 import type { LabSignals } from '../../scenario/lab/chart-spec';
 import type { SignalChartId } from '../../scenario/lab/signals';
 import { formatLatency, formatRate } from '../../scenario/text/signal-format';
 import type { Plotted } from './lesson-chart';
+import { highest, pointsFromPairs } from './shapes';
 import type { Subject } from './subject';
 
 const OUTCOMES = {
@@ -29,6 +30,22 @@ export function effectFor(
   narration: Pick<Narration, 'effect' | 'tellsLeader'> | null | undefined,
 ): Effect | undefined {
   return step || first || (showsRoles && narration?.tellsLeader) ? undefined : narration?.effect;
+}
+
+/** A forecast has no narration. Unless an effect is plotted already, it counts the requests that will fail. */
+export function forecastEffect(playheadUs: number): Effect {
+  return { kind: 'requests', outcome: 'failed', sinceUs: playheadUs };
+}
+
+/** Failures displace the lab's figure if that stays at zero, or if they are new and it is no total of damage. */
+export function forecastsFailures(
+  { step, first, figure }: Subject,
+  present: ChartRowData,
+  { effect, lesson }: ChartRowData,
+): boolean {
+  if (step || first || !effect?.value) return false;
+  const isFlat = !lesson?.value && highest(pointsFromPairs(lesson?.points ?? [])) === 0;
+  return isFlat || (figure?.stat !== 'count' && present.signals.now.errors === 0);
 }
 
 /** The standard chart that shows an effect already. It comes first, and is not drawn twice. */

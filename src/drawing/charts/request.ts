@@ -11,6 +11,7 @@ import {
 import type { Lab } from '../../scenario/lab/types';
 import type { ChartSpec } from '../../scenario/lab/chart-spec';
 import type { Range } from './time-axis';
+import { forecastEffect } from './effect';
 import { rangeAt } from './ranges';
 import type { ChartedStep, Subject } from './subject';
 
@@ -121,7 +122,7 @@ export function rowRequestOf(
       pressUs: step?.staged.now.atUs ?? subject.first?.sinceUs,
       acts: step ? figure?.acts?.metric : undefined,
     },
-    effect: config.effect,
+    effect: config.effect ?? (isForecast ? forecastEffect(playheadUs) : undefined),
     specs: [...labSpecs(config), ...nodeSpecs(config)],
     node: charts === 'all' ? config.node : undefined,
   };

@@ -8,7 +8,7 @@ import type { Range } from './time-axis';
 import { addedClients, chartScope, hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
 import type { FixedAxes } from './axes';
 import type { Chart, EarlierChart, Fault, Frame } from './chart';
-import { FAILED_REQUESTS, plottedOf, standardChartOf } from './effect';
+import { FAILED_REQUESTS, forecastEffect, forecastsFailures, plottedOf, standardChartOf } from './effect';
 import { labChart } from './lab-chart';
 import { latencyChart } from './latency-chart';
 import { lessonChart, type LessonInput } from './lesson-chart';
@@ -147,7 +147,9 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
 
 /** The chart of the effect, unless a standard chart shows it. */
 function effectOf(input: RowInput, frame: Frame): Chart[] {
-  const { effect, lab } = input;
+  const { subject, data, forecast, lab } = input;
+  const willFail = forecast && forecastsFailures(subject, data, forecast.data);
+  const effect = input.effect ?? (willFail ? forecastEffect(data.atUs) : undefined);
   if (!effect || standardChartOf(effect, lab)) return [];
   const others =
     effect.kind === 'requests' && effect.from && (clientNames(effect.from.names) || 'other clients');

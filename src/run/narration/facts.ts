@@ -64,6 +64,8 @@ export interface Amount extends Total {
   shares: readonly { id: string; count: number }[];
   /** For the gauge of one node: the other members of its group at which it is about as high. */
   peers?: readonly string[];
+  /** Its counters have stopped growing, but too recently to be sure. */
+  hasPaused?: boolean;
 }
 
 export interface Violation {

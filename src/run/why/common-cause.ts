@@ -72,6 +72,8 @@ function isAffectedIn(
   const { start, end, entries, refusals } = request;
   // Records that travel in the batch of another request have no trace of their own.
   if (!clients.includes(start.node) || entries.length + refusals.length === 0) return false;
+  // A client's last requests end when it goes down, whatever has happened to those before.
+  if (hasSourceEnded(scan, request)) return false;
   if (outcome === 'slow') return (end?.atUs ?? scan.untilUs) - start.atUs > slowUs;
   return (
     end !== null &&
@@ -96,9 +98,7 @@ export function recentlyAffected(scan: Scan, affected: AffectedRequests): Scanne
   const { outcome, sinceUs } = affected;
   const isAffected = (one: ScannedRequest): boolean => isAffectedIn(scan, affected, one);
   const waiting =
-    outcome === 'slow'
-      ? [...scan.pending].filter((one) => isAffected(one) && !hasResponse(one) && !hasSourceEnded(scan, one))
-      : [];
+    outcome === 'slow' ? [...scan.pending].filter((one) => isAffected(one) && !hasResponse(one)) : [];
   const ended: ScannedRequest[] = [];
   let fromUs = waiting.length > 0 ? Math.max(sinceUs, scan.untilUs - RECENT_US) : sinceUs;
   for (let i = scan.ended.length - 1; i >= 0; i--) {

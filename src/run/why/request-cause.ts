@@ -59,8 +59,8 @@ export function findRequestCause(
 function findWait(evidence: Evidence, { node, hop, hops, loss }: Diagnosis): RequestCause | null {
   const { model, sim } = evidence.scan.traced;
   const ask = (id: string): RequestCause[] => {
-    // What holds up other work at a node cannot hold up a request that never got there.
-    if (id === loss?.message.to) return [];
+    // What holds up other work at a node cannot hold up a request that never got there, or that it has answered.
+    if (loss && (id === loss.message.to || id === node)) return [];
     const wait = waitAt(model, sim.world, liveNode(evidence, id));
     return wait && holdsUp(wait, hop?.type) ? [{ reason: 'wait', part: id, what: wait.says, wait }] : [];
   };

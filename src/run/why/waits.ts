@@ -4,31 +4,24 @@ import type { Model } from '../../kernel/model';
 import type { Wait } from '../../kernel/narration';
 import { countBetween } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/shared/time';
-import type { LinkRule, SimNode, World } from '../../kernel/world';
+import type { SimNode, World } from '../../kernel/world';
+import { getsRequests, isCut, linksBetween } from './reach';
 
 const LATELY_US = 5 * US_PER_S;
-
-function losesAll({ kind, value }: LinkRule): boolean {
-  return kind === 'cut' || (kind === 'loss' && value >= 1);
-}
 
 function latencyUs(model: Model, world: Readonly<World>, link: number): number {
   const added = world.links[link].rules.filter(({ kind }) => kind === 'latency');
   return added.reduce((sum, { value }) => sum + value, model.links[link].latencyUs.mean);
 }
 
-/** Null for a node that does not run, or where nothing waits. */
+/** Null for a node that does not run, or where nothing waits. No request waits at a node that none gets to. */
 export function waitAt(model: Model, world: Readonly<World>, me: SimNode): Wait | null {
   const { narration } = model.nodes[me.index].kind;
   if (!narration?.whyWaiting || !me.present || !me.up || me.pauses > 0) return null;
   const { nowUs, metrics } = world;
   const nodes = world.nodes.filter(({ present }) => present);
   const nodeOf = (id: string): SimNode | undefined => nodes.find((node) => node.id === id);
-  const linksBetween = (a: SimNode, b: SimNode): number[] =>
-    [a.index * world.nodes.length + b.index, b.index * world.nodes.length + a.index]
-      .map((at) => model.linkMatrix[at])
-      .filter((link) => link >= 0);
-  return narration.whyWaiting({
+  const wait = narration.whyWaiting({
     me,
     state: me.state,
     params: me.params,
@@ -42,10 +35,10 @@ export function waitAt(model: Model, world: Readonly<World>, me: SimNode): Wait 
     reaches: (id, from = me.id) => {
       const [one, other] = [nodeOf(from), nodeOf(id)];
       if (!one || !other?.up || other.pauses > 0) return false;
-      return !linksBetween(one, other).some((link) => world.links[link].rules.some(losesAll));
+      return !isCut(model, world, one, other);
     },
     roundTripUs: (id) =>
-      linksBetween(me, nodeOf(id) ?? me).reduce((sum, link) => sum + latencyUs(model, world, link), 0),
+      linksBetween(model, me, nodeOf(id) ?? me).reduce((sum, link) => sum + latencyUs(model, world, link), 0),
     lately: (metric, of = me.id) => {
       const { places } = model.catalog;
       const place = places.get(`${of}.${metric}`) ?? places.get(metric);
@@ -54,4 +47,5 @@ export function waitAt(model: Model, world: Readonly<World>, me: SimNode): Wait 
     },
     latelyUs: LATELY_US,
   });
+  return typeof wait?.of === 'string' && !getsRequests(model, world, me) ? null : wait;
 }

@@ -4,6 +4,7 @@ import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import { withLinks } from '../../shared/narration-parts';
 import { describeCause, FAULT_REASONS, type FailureCause } from '../../why/cause';
 import { findCommonCause, type AffectedRequests } from '../../why/common-cause';
+import { isCut } from '../../why/reach';
 import { waitAt } from '../../why/waits';
 import { nodesIn, type NarrationContext } from '../context';
 import type { Fact, FactOf, RequestFact, ToldCause } from '../facts';
@@ -75,6 +76,17 @@ function spansFaults({ action }: NarrationContext, fact: RequestFact): boolean {
   return hasOthers && total !== null && total.count > total.sinceAction;
 }
 
+/** A sample of requests meets only some of the unreachable nodes. This adds the others of their kinds. */
+function allUnreachable(context: NarrationContext, { part, others = [] }: FailureCause): string[] {
+  const { nodes, session, world, visibility } = context;
+  const callers = nodes.filter((one) => one.id === part || context.groupOf(one) === part);
+  const kinds = nodes.filter(({ id }) => others.includes(id)).map(({ kind }) => kind);
+  const alike = nodes
+    .filter(({ id, kind }) => kinds.includes(kind) && visibility.isDrawn(id))
+    .filter((one) => callers.length > 0 && callers.every((from) => isCut(session.model, world, from, one)));
+  return [...new Set([...others, ...alike.map(({ id }) => id)])].sort();
+}
+
 /** @param others the failures of clients that the charts do not count. The cause is told after them, so it is theirs too */
 export function measureCause(
   context: NarrationContext,
@@ -95,6 +107,7 @@ export function measureCause(
   const cause: ToldCause = {
     ...found,
     reason: isUnnamed ? 'cutOff' : found.reason,
+    others: ['unreachable', 'cutOff'].includes(found.reason) ? allUnreachable(context, found) : found.others,
     isOfLatest: affected.outcome !== 'slow' && [fact, charted].some((one) => spansFaults(context, one)),
   };
   const { reason, wait } = cause;

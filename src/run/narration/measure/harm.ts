@@ -13,6 +13,7 @@ import type { Amount, Fact } from '../facts';
 const MIN_BACKLOG = 5;
 /** Harm goes on if there was some within this time. */
 const ONGOING_US = 2 * US_PER_S;
+const PAUSE_US = US_PER_S / 2;
 const MAX_SHARES = 3;
 
 /** A metric that holds harm. A metric of the whole run has no owner. */
@@ -125,9 +126,10 @@ function measureCount(context: NarrationContext, sources: readonly Source[]): Fa
   const isOngoing = isUnusual(recent, usualPerUs * ONGOING_US);
   if (!isUnusual(amount.count, amount.usual)) return null;
   const isNew = isUnusual(amount.sinceAction, usualPerUs * (nowUs - actionUs));
+  const hasPaused = countIn(storedWindows(session, nowUs - PAUSE_US), counters) === 0;
   return {
     kind: isOngoing ? 'harm' : 'pastHarm',
-    amount: { ...amount, isNew },
+    amount: { ...amount, isNew, hasPaused },
     metrics: [amount.harm.metric],
   };
 }

@@ -8,6 +8,7 @@ import { affectedNodes } from '../group-faults';
 import type { Fact } from '../facts';
 import type { NarrationPart } from '../narration';
 import { fillTemplate, say, withLinks } from '../../shared/narration-parts';
+import { isCutOff } from '../../why/reach';
 import { isSpike } from '../spike';
 
 /** A system still served requests when a fault hit it, if one succeeded within this time before. */
@@ -126,10 +127,12 @@ function hasRunningPeer(context: NarrationContext, victim: SimNode): boolean {
   );
 }
 
-/** The target's work that is not being done, when no other node of its kind can do it. */
+/** The work that the target or a node that is cut off does not do, when no other node of its kind can do it. */
 export function askMissedWork(context: NarrationContext): Fact | null {
   // That stays true whatever else has failed.
-  const victim = !context.followsRejection && goneTarget(context);
+  const isMissed = (one: SimNode): boolean =>
+    context.kindOf(one).narration?.missed !== undefined && isCutOff(context.world, one);
+  const victim = !context.followsRejection && (goneTarget(context) ?? context.nodes.find(isMissed));
   const says = victim && !hasRunningPeer(context, victim) && context.kindOf(victim).narration?.missed;
   return says ? { kind: 'missedWork', says: say`${says}` } : null;
 }

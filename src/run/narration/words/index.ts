@@ -166,7 +166,8 @@ export function factWords(scene: Scene, fact: Fact): Statement {
         : pastWords(say`${fact.says}`);
     case 'unfinished': {
       const { parts, brief = [claim(parts)] } = remainderWords(scene, fact.remainder);
-      return { parts: say`it is not over yet: ${parts}`, brief };
+      const hasPaused = 'amount' in fact.remainder && fact.remainder.amount.hasPaused;
+      return { parts: say`it ${hasPaused ? 'may not be' : 'is not'} over yet: ${parts}`, brief };
     }
     case 'recovered':
       return { parts: say`the system has recovered` };
