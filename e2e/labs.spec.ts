@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { isLong } from '../src/kernel/testing/effort';
 import { checksLayoutOf, SAMPLE, slowTagOf } from '../src/labs/testing/sample';
+import { expectFinish } from './finish/rules';
 import {
   expectAccessible,
   expectFitInSmallWindows,
@@ -125,6 +126,7 @@ for (const id of testedLabs) {
       await page.keyboard.press('k');
       await expect(page.getByRole('main')).not.toContainText('Loading');
       await expectFitOnLaptop(page, workbench(page).mainChoice, workbench(page).mainButton);
+      await expectFinish(page);
       await expectHashOfNode(page, id, (await labOf(id)).scenario.seed);
     });
 
@@ -141,6 +143,7 @@ for (const id of testedLabs) {
     await isAlive(page);
     await page.keyboard.press('k');
     await expect(page.getByRole('main')).not.toContainText('Loading');
+    await expectFinish(page);
     await expectActionsOfEachNode(page);
     await crashAndUndo(page);
     for (const size of isLong ? OTHER_WINDOWS : []) {
