@@ -1,6 +1,7 @@
 /** The tab *Compare*: the matrix of a lab's variants and situations. */
 import type { Locator, Page } from '@playwright/test';
 import type { CompareResult } from '../src/library/types';
+import { expectSpokenMatrix, spokenTable } from './spoken-table';
 import {
   barriers,
   chart,
@@ -26,7 +27,9 @@ test('the matrix equals the command line, a cell plays its figure, and Back need
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('/#/retries/compare');
   await isFull(page);
-  const { situations, variants } = JSON.parse(sim('compare', 'retries', '--json')) as CompareResult;
+  const result = JSON.parse(sim('compare', 'retries', '--json')) as CompareResult;
+  const { situations, variants } = result;
+  await expectSpokenMatrix(page, result);
   const shown = await table(page)
     .locator('tbody td > button')
     .evaluateAll((cells) => cells.map(({ dataset }) => [Number(dataset.value), dataset.mark ?? null]));
@@ -60,6 +63,10 @@ test('the matrix equals the command line, a cell plays its figure, and Back need
     /^Throughput/,
   ]);
   await expect(table(page)).toContainText('most requests fail');
+  const opened = await spokenTable(page);
+  expect(opened.caption).toContain('Variants in “Overload”.');
+  expect(opened.rows[0][3]).toBe('columnheader: Error rate in “Overload”. lower is better');
+  expect(opened.rows[1][2]).toBe('cell: Most requests fail');
   await button(page, 'Diagram').click();
   await expect(workbench(page).mainChoice).toHaveText('Immediate retries');
   expect(started).toBe(0);
@@ -85,6 +92,7 @@ test('your faults and settings apply to all rows, and your run is as it was', as
   await expect(table(page).getByRole('columnheader')).toHaveCount(2);
   await page.getByRole('combobox', { name: 'Figure' }).selectOption('error rate');
   await isFull(page);
+  expect((await spokenTable(page)).rows[0][1]).toMatch(/Your faults\. Crash s2 at 12 s\. Error rate/);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await button(page, 'Copy as Markdown').click();
   const markdown = await page.evaluate(() => navigator.clipboard.readText());

@@ -3,8 +3,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
+import type { CompareResult } from '../src/library/types';
 import { writeTalk, type RunSlide } from '../src/scenario/formats/talks/talk';
-import { barriers, command, expect, goTo, isAlive, openLab, test, testedLabs } from './support';
+import { expectSpokenMatrix } from './spoken-table';
+import { barriers, command, expect, goTo, isAlive, openLab, sim, test, testedLabs } from './support';
 
 const table = (page: Page): Locator => page.getByRole('table', { name: 'Variants' });
 const button = (page: Page, name: string | RegExp): Locator =>
@@ -151,6 +153,24 @@ test('an embed shows the matrix of a lab, or reveals that of a slide', async ({ 
   await page.goto('about:blank');
   await page.goto('/#/gossip/embed/compare');
   await expect(page.getByRole('heading', { name: 'No variants to compare' })).toBeVisible();
+});
+
+test('a screen reader gets the marks and violations of a slide and an embed, and no hidden result', async ({
+  page,
+}) => {
+  const result = JSON.parse(sim('compare', 'rate-limiting', '--json')) as CompareResult;
+  expect(result.situations.flatMap(({ cells }) => cells.flatMap((cell) => cell.violations))).not.toEqual([]);
+  await page.goto(linkOf([matrixOf('rate-limiting')]));
+  await isOnSlide(page, '1 of 1');
+  await isFull(page);
+  await page.keyboard.press('PageDown');
+  await expect(figures(page)).toHaveCount(result.variants.length);
+  await expectSpokenMatrix(page, result, 1);
+
+  await page.goto('about:blank');
+  await page.goto('/#/rate-limiting/embed/compare');
+  await isFull(page);
+  await expectSpokenMatrix(page, result);
 });
 
 test('every matrix fits a slide at 1024×768, with text of at least 14 px @slow', async ({ page }) => {

@@ -65,6 +65,21 @@ export function remarksOf({ note, violations }: Cell): string[] {
   return [note, told].filter((remark) => remark !== null);
 }
 
+/** A cell for a screen reader: `16.2, best, range 12 to 20. Violation: …` */
+export function spokenCell(lab: Lab, figure: SituationFigure, cell: Cell): string {
+  const { mean, mark, note, violations, isByDesign, run } = cell;
+  if (!run) return note ?? 'Running';
+  const range = formatRange(lab, figure, cell).replace('–', ' to ');
+  const numbers = [formatFigure(lab, figure, mean), mark, range && `range ${range}`];
+  return [
+    !Number.isNaN(mean) && numbers.filter(Boolean).join(', '),
+    note && capitalised(note),
+    violations.length > 0 && `Violation${isByDesign ? ' by design' : ''}: ${violations.join('; ')}`,
+  ]
+    .filter(Boolean)
+    .join('. ');
+}
+
 function markdownCell(lab: Lab, { figure }: Column, cell: Cell): string {
   const [mean, range] = [formatFigure(lab, figure, cell.mean), formatRange(lab, figure, cell)];
   const number = (cell.mark === 'best' ? `**${mean}**` : mean) + (range && ` (${range})`);

@@ -89,7 +89,7 @@ function Matrix({ plan, pointed, pageLink }: CompareTabProps & { plan: Plan; poi
   const guessing = isGuessing && !opened ? guessingOf({ columns, shown, choices, onChoose }) : undefined;
   const isComplete = columns.every((column) => column.isComplete);
   const headingOf = (column: Column): ReactNode => {
-    if (opened) return <FigureHeading figure={column.figure} />;
+    if (opened) return <FigureHeading column={column} />;
     const { id } = column.situation;
     const open = (): void => {
       onChoose({ opened: id, column: 0 });

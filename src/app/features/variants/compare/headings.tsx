@@ -18,6 +18,11 @@ function unbroken(heading: string): string {
   return heading.replace(/ · (\w+) is better$/, '\u00a0· $1\u00a0is\u00a0better');
 }
 
+/** Ends a line of a heading for a screen reader, which would run it into the next. */
+export function Pause(): ReactNode {
+  return <span className="visually-hidden">.</span>;
+}
+
 export function SituationHeading({
   column,
   figures = [],
@@ -30,7 +35,14 @@ export function SituationHeading({
   return (
     <div className={styles.situation}>
       <Box className={styles.heading} title={onOpen && 'Show all its figures'} onClick={onOpen}>
-        <b>{situation.title}</b> <span>{summary.replace(/(?<=\d) (?=[%×]|m?s\b|req)/g, '\u00a0')}</span>{' '}
+        <b>
+          {situation.title}
+          <Pause />
+        </b>{' '}
+        <span>
+          {summary.replace(/(?<=\d) (?=[%×]|m?s\b|req)/g, '\u00a0')}
+          <Pause />
+        </span>{' '}
         {!hasChoice && <span className={styles.figure}>{unbroken(figureHeading(figure))}</span>}
       </Box>
       {hasChoice && (
@@ -54,10 +66,14 @@ export function SituationHeading({
   );
 }
 
-export function FigureHeading({ figure }: { figure: SituationFigure }): ReactNode {
+export function FigureHeading({ column: { figure, situation } }: { column: Column }): ReactNode {
   return (
     <span className={styles.heading}>
-      <b>{capitalised(figure.name)}</b> <span className={styles.figure}>{directionOf(figure)}</span>
+      <b>
+        {capitalised(figure.name)}
+        <span className="visually-hidden">{` in “${situation.title}”.`}</span>
+      </b>{' '}
+      <span className={styles.figure}>{directionOf(figure)}</span>
     </span>
   );
 }

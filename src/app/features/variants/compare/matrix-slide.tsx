@@ -6,7 +6,7 @@ import { useSize } from '../../../../ui/use-size';
 import type { MatrixStep } from '../../../state/guide';
 import { SituationHeading } from './headings';
 import styles from './matrix-slide.module.css';
-import { LimitsLegend, MatrixTable } from './matrix-table';
+import { LimitsLegend, MatrixTable, Unrevealed } from './matrix-table';
 import { columnsOf } from './plan';
 import { StoppedRuns } from './stopped-runs';
 import { widthOfTable } from './table-width';
@@ -54,7 +54,11 @@ export function MatrixSlide({ title, plan, figure, revealed }: MatrixStep & { ti
   });
   const isHidden = (column: Column): boolean => columns.indexOf(column) >= revealed;
   const onCell = (column: Column): ReactNode =>
-    column === columns[revealed] ? <b className={styles.next}>?</b> : undefined;
+    column === columns[revealed] ? (
+      <b className={styles.next}>
+        <Unrevealed />
+      </b>
+    ) : undefined;
   return (
     <div ref={frame} className={styles.frame}>
       <div ref={sheet} className={styles.sheet}>

@@ -1,13 +1,15 @@
 /** The table of *Compare*: a row for each variant, and a column for each situation or figure. */
 import { Check, Info, Play, TriangleAlert } from 'lucide-react';
-import type { CSSProperties, ReactNode } from 'react';
+import type { AriaAttributes, CSSProperties, ReactNode } from 'react';
 import { rowsOf, type Comparison } from '../../../../compare/shared/comparison';
 import type { Cell, Column } from '../../../../compare/shared/matrix';
-import { formatFigure, formatRange } from '../../../../compare/shared/text';
+import { questionOf } from '../../../../compare/shared/situations';
+import { formatFigure, formatRange, spokenCell } from '../../../../compare/shared/text';
 import type { CellId } from '../../../../scenario/lab/situations';
 import type { Lab } from '../../../../scenario/lab/types';
 import type { Variant } from '../../../../scenario/lab/variants';
 import { classes } from '../../../../ui/classes';
+import { Pause } from './headings';
 import styles from './matrix-table.module.css';
 import { widthOfTable } from './table-width';
 
@@ -68,9 +70,11 @@ export function MatrixTable({
           '--rows': rows.length,
         } as CSSProperties
       }
-      aria-label="Variants"
       aria-busy={isBusy}
     >
+      <caption className="visually-hidden">
+        {`Variants ${isOfOneSituation ? `in “${columns[0].situation.title}”` : 'by situation'}. ${questionOf(lesson)}`}
+      </caption>
       <thead>
         <tr role="row">
           <th scope="col" role="columnheader" className={styles.corner}>
@@ -88,6 +92,7 @@ export function MatrixTable({
           <tr role="row" key={id}>
             <th scope="row" role="rowheader" title={summary}>
               {title}
+              <Pause />
               {!(isCompact && (exception ?? brief === undefined)) && <small>{brief ?? summary}</small>}
               {exception && <small data-exception={exception.kind}>{exception.says}</small>}
             </th>
@@ -107,7 +112,7 @@ export function MatrixTable({
                   data-hidden={isHidden}
                 >
                   <MatrixCell {...{ lab, column, cell, maxViolations, onWatch }} />
-                  {isHidden ? <span className={styles.cover}>{onCell ?? '?'}</span> : onCell}
+                  {isHidden ? <span className={styles.cover}>{onCell ?? <Unrevealed />}</span> : onCell}
                 </td>
               );
             })}
@@ -137,6 +142,15 @@ export function MatrixTable({
   );
 }
 
+export function Unrevealed(): ReactNode {
+  return (
+    <>
+      <span aria-hidden="true">?</span>
+      <span className="visually-hidden">Not revealed yet</span>
+    </>
+  );
+}
+
 /** Explains the grey violations; nothing if there are none. */
 export function LimitsLegend({ columns }: { columns: readonly Column[] }): ReactNode {
   const hasLimit = columns.some(({ cells }) =>
@@ -145,7 +159,7 @@ export function LimitsLegend({ columns }: { columns: readonly Column[] }): React
   return (
     hasLimit && (
       <span className={styles.legend}>
-        <Info size={12} role="img" aria-label="By design:" /> A known limit of the variant.
+        <Info size={12} role="img" aria-label="Violation by design:" /> A known limit of the variant.
       </span>
     )
   );
@@ -171,9 +185,29 @@ interface MatrixCellProps extends Pick<MatrixTableProps, 'onWatch'> {
   maxViolations: number;
 }
 
-function MatrixCell({ lab, column, cell, maxViolations, onWatch }: MatrixCellProps): ReactNode {
+/** A screen reader gets one text in place of the figure, the bar and the icons, with the violations that lack room. */
+function MatrixCell(props: MatrixCellProps): ReactNode {
+  const { lab, column, cell, onWatch } = props;
+  const spoken = spokenCell(lab, column.figure, cell);
+  if (onWatch && cell.run)
+    return <DrawnCell {...props} aria-label={spoken} aria-description="Watch its run" />;
+  return (
+    <>
+      <DrawnCell {...props} aria-hidden />
+      <span className={classes('visually-hidden', styles.spoken)}>{spoken}</span>
+    </>
+  );
+}
+
+function DrawnCell(props: MatrixCellProps & AriaAttributes): ReactNode {
+  const { lab, column, cell, maxViolations, onWatch, ...aria } = props;
   const { mean, least, most, mark, note, violations, isByDesign, run } = cell;
-  if (!run) return <span className={classes(styles.cell, styles.note)}>{note ?? '…'}</span>;
+  if (!run)
+    return (
+      <span {...aria} className={classes(styles.cell, styles.note)}>
+        {note ?? '…'}
+      </span>
+    );
   const top = Math.max(...column.cells.map((one) => one.most || 0)) || 1;
   const range = formatRange(lab, column.figure, cell);
   const Icon = isByDesign ? Info : TriangleAlert;
@@ -181,6 +215,7 @@ function MatrixCell({ lab, column, cell, maxViolations, onWatch }: MatrixCellPro
   const Box = onWatch ? 'button' : 'span';
   return (
     <Box
+      {...aria}
       className={styles.cell}
       data-mark={mark ?? undefined}
       data-value={Number.isNaN(mean) ? undefined : mean}
@@ -203,14 +238,11 @@ function MatrixCell({ lab, column, cell, maxViolations, onWatch }: MatrixCellPro
         <span
           className={styles.bar}
           style={{ '--mean': mean / top, '--least': least / top, '--most': most / top } as CSSProperties}
-          role="img"
-          aria-label={range ? `range ${range}` : 'with every seed'}
         />
       )}
       {violations.slice(0, maxViolations).map((event) => (
         <span key={event} className={classes(styles.violation, isByDesign && styles.byDesign)}>
-          <Icon size={12} role="img" aria-label={isByDesign ? 'Violation, by design:' : 'Violation:'} />{' '}
-          {event}
+          <Icon size={12} aria-hidden="true" /> {event}
           {untold > 0 && <span className={styles.note}> (+{untold} more)</span>}
         </span>
       ))}
