@@ -58,6 +58,7 @@ export function MatrixTable({
 }: MatrixTableProps): ReactNode {
   const { lab, lesson } = comparison;
   const rows = rowsOf(lesson);
+  const only = isOfOneSituation ? columns[0]?.situation : undefined;
   const isCompact = rows.length > maxTallRows;
   return (
     <table
@@ -73,7 +74,7 @@ export function MatrixTable({
       aria-busy={isBusy}
     >
       <caption className="visually-hidden">
-        {`Variants ${isOfOneSituation ? `in “${columns[0].situation.title}”` : 'by situation'}. ${questionOf(lesson)}`}
+        {`Variants ${only ? `in “${only.title}”` : 'by situation'}. ${questionOf(lesson)}`}
       </caption>
       <thead>
         <tr role="row">
