@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
-import type { ReactNode } from 'react';
+import { useRef, type KeyboardEvent, type ReactNode } from 'react';
 import styles from './dialog.module.css';
 
 /** React's `autoFocus` comes too early when a menu opens the dialog, since the menu still holds the focus. */
@@ -9,6 +9,27 @@ function focusMarkedField(event: Event): void {
   if (!field) return;
   event.preventDefault();
   field.focus();
+}
+
+const LINE_PX = 40;
+
+/** The focus starts on the title bar's button, from where the browser would not scroll the text below. */
+function scrollByKey(event: KeyboardEvent<HTMLElement>, body: HTMLElement | null): void {
+  const { target, currentTarget, key } = event;
+  if (!body || !(target instanceof Node) || !currentTarget.contains(target) || body.contains(target)) return;
+  const [page, all] = [body.clientHeight - LINE_PX, body.scrollHeight];
+  const distances: Partial<Record<string, number>> = {
+    ArrowDown: LINE_PX,
+    ArrowUp: -LINE_PX,
+    PageDown: page,
+    PageUp: -page,
+    End: all,
+    Home: -all,
+  };
+  const top = distances[key];
+  if (top === undefined) return;
+  event.preventDefault();
+  body.scrollBy({ top });
 }
 
 /**
@@ -29,6 +50,7 @@ export function Dialog({
   isGrowing?: true;
   children: ReactNode;
 }) {
+  const body = useRef<HTMLDivElement>(null);
   return (
     <Radix.Root
       open
@@ -44,6 +66,9 @@ export function Dialog({
           data-growing={isGrowing}
           aria-describedby={undefined}
           onOpenAutoFocus={focusMarkedField}
+          onKeyDown={(event) => {
+            scrollByKey(event, body.current);
+          }}
         >
           <header className={styles.head}>
             <Radix.Title className={styles.title}>{title}</Radix.Title>
@@ -51,7 +76,9 @@ export function Dialog({
               <X size={16} aria-hidden="true" />
             </Radix.Close>
           </header>
-          <div className={styles.body}>{children}</div>
+          <div ref={body} className={styles.body}>
+            {children}
+          </div>
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>

@@ -37,7 +37,7 @@ import { selectMessage } from './letter/select-message';
 import { LinkEdgeView, type LinkEdge } from './link-edge';
 import { MessageLayer } from './message-layer';
 import { NodeCard, type CardNode } from './node-card';
-import { leastHealthy } from '../../../drawing/diagram/group-summary';
+import { nodeOfCard } from '../../state/run/nodes';
 import { openActionMenu } from './open-menu';
 import { Faults } from './faults';
 import { useOverlay } from './overlay';
@@ -243,12 +243,9 @@ function useMenus(
   return { onContextMenu, ...longPress };
 }
 
-/** The node that a click on a card selects. In a group, that is the selected or else the least healthy member. */
+/** The node that a click on a card selects. */
 function nodeToSelect({ cards }: Diagram, id: string): string {
-  const { summaries, selection } = useLab.getState();
-  const members = cards.find((card) => card.id === id)?.nodes ?? [];
-  if (selection?.kind === 'node' && members.includes(selection.id)) return selection.id;
-  return leastHealthy(members.flatMap((member) => summaries[member] ?? []))?.id ?? id;
+  return nodeOfCard(useLab.getState(), cards.find((card) => card.id === id)?.nodes ?? []) ?? id;
 }
 
 function selectLink(changes: EdgeChange<LinkEdge>[]): void {

@@ -3,6 +3,7 @@ import { usePrefs } from '../../state/storage/prefs';
 import { notify, useLab } from '../../state/run/store';
 import { moveActionBarFocus } from './bar-focus';
 import { keyCommands } from './commands';
+import { trackFocusedNode, withFocusedNode } from './focused-node';
 import { togglePalette, useDialogs } from '../../state/dialogs';
 import { useCompareTab } from '../../state/compare-tab';
 import { commandOf, type KeyContext } from '../../state/actions/keys';
@@ -11,6 +12,7 @@ const TEXT_INPUTS =
   'textarea, select, input:not([type="checkbox"], [type="radio"], [type="range"], [type="button"], [type="file"])';
 const OVERLAY = 'dialog[open], [role="dialog"]:not([data-sheet]), [role="alertdialog"], [role="menu"]';
 const KEYS_OF_COMPARE = ['palette', 'help', 'add to talk'];
+const KEYS_OF_NODE = ['crash', 'open card'];
 
 function focusOf(element: Element | null): KeyContext['focus'] {
   if (!element || element === document.body) return 'page';
@@ -48,7 +50,9 @@ function onKeyDown(event: KeyboardEvent): void {
   // A control that uses the key itself has called `preventDefault`.
   if (event.defaultPrevented || event.isComposing) return;
   const id = commandOf(event, currentKeyContext());
-  const command = id === null ? undefined : keyCommands(useLab.getState()).find((one) => one.id === id);
+  if (id === null) return;
+  const state = KEYS_OF_NODE.includes(id) ? withFocusedNode(useLab.getState()) : useLab.getState();
+  const command = keyCommands(state).find((one) => one.id === id);
   // The run is out of sight in *Compare*, so no key acts on it.
   if (!command || (useCompareTab.getState().isOpen && !KEYS_OF_COMPARE.includes(command.id))) return;
   event.preventDefault();
@@ -77,7 +81,9 @@ export function listenToKeys(): () => void {
   window.addEventListener('keydown', onKeyDown);
   window.addEventListener('keyup', moveActionBarFocus);
   window.addEventListener('pointerdown', onPointerDown, true);
+  const stopTracking = trackFocusedNode();
   return () => {
+    stopTracking();
     window.removeEventListener('pointerdown', onPointerDown, true);
     window.removeEventListener('keyup', moveActionBarFocus);
     window.removeEventListener('keydown', onKeyDown);

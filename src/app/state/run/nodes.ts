@@ -1,4 +1,5 @@
 /** Selectors for the nodes of the open run. A source is a node that generates traffic. */
+import { leastHealthy } from '../../../drawing/diagram/group-summary';
 import type { NodeDescription } from '../../../protocol/messages';
 import type { LabState } from './store';
 
@@ -20,6 +21,15 @@ export function presentNodes(state: LabState): string[] {
 /** The group of a node. A node without a group is its own. */
 export function groupOfNode({ opened }: LabState, id: string): string {
   return opened?.nodes.find((node) => node.id === id)?.group ?? id;
+}
+
+/** The node that a card stands for. In a group, that is the selected or else the least healthy member. */
+export function nodeOfCard(
+  { summaries, selection }: LabState,
+  members: readonly string[],
+): string | undefined {
+  if (selection?.kind === 'node' && members.includes(selection.id)) return selection.id;
+  return leastHealthy(members.flatMap((member) => summaries[member] ?? []))?.id;
 }
 
 /** All members of a group, spares included. */
