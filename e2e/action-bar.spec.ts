@@ -180,12 +180,14 @@ test('a link of the ring has its actions where it was clicked @slow', async ({ p
 
 test('a spike has a size and a length, and hits all clients of its group', async ({ page }) => {
   await openAt(page, 'zab', 5);
-  await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike up to ×10');
+  await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike ×10');
+  await page.getByRole('button', { name: /^Spike/ }).hover();
+  await expect(page.getByRole('tooltip')).toContainText('up to ×10');
   await page.getByRole('button', { name: 'Size and length of the spike' }).click();
   await page.getByRole('radio', { name: '×3' }).check();
   await page.getByRole('radio', { name: '20 s' }).check();
   await page.getByRole('button', { name: 'Start the spike' }).click();
-  await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike up to ×3');
+  await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike ×3');
   const clips = page.locator('[data-clip][title^="Spike up to ×3"]');
   await expect(clips.nth(1)).toBeAttached();
   for (const clip of await clips.all()) await expect(clip).toHaveAttribute('title', /\b2[05](\.0+)? s/);

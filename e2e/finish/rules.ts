@@ -1,13 +1,14 @@
 /** The rules of fit and finish that every lab keeps as it opens. */
 import type { Page } from '@playwright/test';
 import { expect } from '../support';
+import { typeFlaws, unevenTransport, wrappedLabels } from './shell';
 
 /** Returns what breaks the rule on a paused page, a line each. */
 type Rule = (page: Page) => Promise<string[]>;
 
 const WINDOW = { width: 1366, height: 650 };
 
-const RULES: Rule[] = [];
+const RULES: Rule[] = [wrappedLabels, unevenTransport, typeFlaws];
 
 export async function expectFinish(page: Page): Promise<void> {
   const before = page.viewportSize() ?? WINDOW;

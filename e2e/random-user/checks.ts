@@ -1,6 +1,7 @@
 /** What must hold for the screen of a paused lab, whatever the user has done. */
 import type { JSHandle, Page } from '@playwright/test';
 import { flawsBeside } from '../bar-flaws';
+import { clipLabelFlaws, crampedNarration, unevenTransport, wrappedLabels } from '../finish/shell';
 import { pictureFlaws } from '../lab-layout';
 import { spoiltWords } from '../spoilt-words';
 import { disagreements, scopeOf, type Scope } from './figures';
@@ -59,19 +60,24 @@ export async function watchScreen(page: Page, id: string): Promise<Check> {
   });
   page.on('pageerror', (error) => errors.push(error.message));
   return async (clicked) => {
-    const [bar, lines, painted, texts, picture, cards] = await Promise.all([
+    const [bar, lines, painted, texts, picture, cards, ...shell] = await Promise.all([
       page.evaluate(flawsBeside, clicked ?? null),
       page.evaluate(linesOnScreen),
       page.evaluate(paintedWords),
       page.evaluate(signalTexts),
       pictureFlaws(page, true),
       spoiltWords(page),
+      clipLabelFlaws(page),
+      crampedNarration(page),
+      unevenTransport(page),
+      wrappedLabels(page, '[aria-label="What happens"], [aria-label="Faults"]'),
     ]);
     const flaws = [
       ...bar.map((flaw) => `actions: ${flaw}`),
       ...spoiltLines(lines),
       ...picture.map((flaw) => `diagram: ${flaw}`),
       ...cards.map((flaw) => `spoilt on the card ${flaw}`),
+      ...shell.flat(),
       ...disagreements(texts, scope),
       ...rawIdentifiers([...prose(lines), ...painted.map((text) => ({ text, where: 'a canvas' }))]),
       ...errors.map((error) => `console: ${error}`),

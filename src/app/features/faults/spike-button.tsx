@@ -31,11 +31,11 @@ export function SpikeButton({ notOpen }: { notOpen: string | null }): ReactNode 
         className={styles.spike}
         help={`Traffic from ${clients} ${size} for ${choice.seconds} s`}
         shortcut="S"
-        aria-label={hasOthers ? `Spike ${size} from ${clients}` : undefined}
+        aria-label={hasOthers ? `Spike ×${choice.factor} from ${clients}` : undefined}
         refusal={refusal}
         onClick={start}
       >
-        <TrendingUp size={16} aria-hidden="true" /> Spike <small>{size}</small>
+        <TrendingUp size={16} aria-hidden="true" /> Spike <small>×{choice.factor}</small>
       </FaultButton>
       <PopoverButton
         title="Traffic spike"

@@ -1,4 +1,4 @@
-/** The buttons beside the narration. The main one has a slot of fixed width, so that its label moves no other. */
+/** The buttons beside the narration. The main one has a minimum width, so that only a long label moves the others. */
 import type { ReactNode } from 'react';
 import styles from './narration-bar.module.css';
 

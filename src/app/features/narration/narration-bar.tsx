@@ -46,9 +46,6 @@ const OwnSystemIntro = lazyComponent(
   },
 );
 
-/** A narration with more characters is set in smaller type, of which three lines fit. */
-const LONG_TEXT = 115;
-
 export function NarrationBar() {
   useEffect(followNarration, []);
   const narration = useHeldNarration(({ held }) => held?.narration ?? null);
@@ -71,8 +68,8 @@ export function NarrationBar() {
 
 /** Keeps its text while the narration of the first action is on its way, so that no other introduction flashes up. */
 const IntroText = memo(
-  function IntroText({ className, children }: { className: string; children: ReactNode; isKept: boolean }) {
-    return <p className={className}>{children}</p>;
+  function IntroText({ children }: { children: ReactNode; isKept: boolean }) {
+    return <p className={styles.text}>{children}</p>;
   },
   (_, { isKept }) => isKept,
 );
@@ -94,10 +91,9 @@ function Intro() {
   if (isReportRun) return <p className={styles.text}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.text, styles.try)}>Loading…</p>;
   const suggestion = isOnLesson || !isOffered ? (invitation?.try ?? '') : '';
-  const isLong = (invitation ? invitation.is + suggestion : summary).length > LONG_TEXT;
   return (
     <>
-      <IntroText key={variant} className={classes(styles.text, isLong && styles.long)} isKept={isKept}>
+      <IntroText key={variant} isKept={isKept}>
         {invitation ? (
           <>
             <GlossaryTerms text={invitation.is} />{' '}
@@ -129,10 +125,9 @@ function ActionNarration({ narration }: { narration: Narration }) {
   const onWhy = staged
     ? staged.now.inputs.length > 0 && (() => void askWhy(null))
     : runNarration && whyHandlerOf(runNarration);
-  const isLong = narration.parts.reduce((sum, { text }) => sum + text.length, 0) > LONG_TEXT;
   return (
     <>
-      <p className={classes(styles.text, isLong && styles.long, narration.brief && styles.growing)}>
+      <p className={classes(styles.text, narration.brief && styles.growing)}>
         <NarrationText parts={narration.parts} isBad={narration.tone === 'bad'} />
       </p>
       <Buttons main={<MainButton />}>

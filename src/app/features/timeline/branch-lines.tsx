@@ -49,6 +49,7 @@ function BranchLine({
     <button
       type="button"
       tabIndex={-1}
+      data-branch
       className={classes(styles.line, compared && styles.compared)}
       style={{
         left: cssPercent(fromUs, rangeUs),

@@ -89,6 +89,7 @@ export const ClipBar = memo(function ClipBar({
         openClipMenu(clip.input.id, event.clientX, event.clientY);
       }}
     >
+      {!isInstant && <span className={styles.fill} />}
       {labelSide && (
         <span className={styles.label} data-side={labelSide} style={{ maxWidth: labelPx }}>
           {label}

@@ -36,10 +36,11 @@ describe('clips', () => {
     expect(rows('1s crash s1', '29500ms crash s2')).toEqual([0, 1]);
   });
 
-  it('have their label on the side where no other bar is', () => {
+  it('have their label on their bar, however short, except at the end of the timeline', () => {
     const sides = (...texts: string[]) => layout(texts).map(({ place }) => place?.side);
-    expect(sides('11s..12s crash s1')).toEqual(['after']);
-    expect(sides('11s..12s crash s1', '11900ms isolate s2')).toEqual(['before', 'inside']);
+    expect(sides('11s..12s crash s1')).toEqual(['inside']);
+    expect(sides('11s..12s crash s1', '11900ms isolate s2')).toEqual(['inside', 'inside']);
+    expect(sides('29s crash s1')).toEqual(['before']);
   });
 
   it('of one pause are all named, and equal ones together', () => {

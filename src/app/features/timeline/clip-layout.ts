@@ -11,6 +11,8 @@ export const MAX_ROWS = 2;
 const PX = { font: 12, ringRadius: 6, minBar: 8, gap: 4, padding: 6 };
 /** A label that would be shortened to fewer pixels says nothing. */
 const MIN_LABEL_PX = 48;
+/** With this much room, a label is shortened rather than moved off its bar. */
+const READABLE_LABEL_PX = 96;
 
 interface Extent {
   left: number;
@@ -36,26 +38,23 @@ interface Scale {
   headUs: number;
 }
 
-/** @param otherBars a label above or below one of these would seem to name it */
-function placeLabel(
-  text: string,
-  mark: Extent,
-  widthPx: number,
-  otherBars: readonly Extent[],
-): ClipLabel | null {
+/**
+ * A label starts on its bar and may run over the bar's end, or it follows its ring. Only near the end of the timeline
+ * does it stand before them.
+ */
+function placeLabel(text: string, mark: Extent, widthPx: number, isRing: boolean): ClipLabel | null {
   const width = Math.ceil(widthOf(text, { size: PX.font }));
-  const [inner, after, before] = [mark.left + PX.gap, mark.right + PX.gap, mark.left - PX.gap];
-  const places: ClipLabel[] = [
-    { side: 'inside', left: inner, right: Math.min(inner + width, mark.right - PX.padding) },
-    { side: 'after', left: after, right: Math.min(after + width, widthPx) },
-    { side: 'before', left: Math.max(0, before - width), right: before },
-  ];
+  const [start, end] = [isRing ? mark.right + PX.gap : mark.left + PX.padding, mark.left - PX.gap];
+  const usual: ClipLabel = {
+    side: isRing ? 'after' : 'inside',
+    left: start,
+    right: Math.min(start + width, widthPx),
+  };
+  const before: ClipLabel = { side: 'before', left: Math.max(0, end - width), right: end };
   const roomOf = ({ left, right }: Extent): number => Math.round(right - left);
-  const misleads = (place: ClipLabel): number =>
-    Number(place.side !== 'inside' && otherBars.some((bar) => overlap(bar, place)));
-  // The sort is stable, so the first clear place that holds the whole label wins.
-  const [best] = places.sort((a, b) => roomOf(b) - roomOf(a) || misleads(a) - misleads(b));
-  return best && roomOf(best) >= Math.min(width, MIN_LABEL_PX) ? best : null;
+  const isReadableOnBar = !isRing && roomOf(usual) >= READABLE_LABEL_PX;
+  const best = isReadableOnBar || roomOf(usual) >= roomOf(before) ? usual : before;
+  return roomOf(best) >= Math.min(width, MIN_LABEL_PX) ? best : null;
 }
 
 function overlap(a: Extent | null, b: Extent | null): boolean {
@@ -76,7 +75,6 @@ export function layoutClips(
     left: xOf(input.atUs),
     right: Math.max(xOf(input.atUs) + PX.minBar, xOf(endsAtUs ?? headUs)),
   });
-  const bars = groups.flatMap(({ clips }) => clips.slice(0, 1).filter((clip) => !isMoment(clip))).map(barOf);
   const placed: PlacedGroup[] = [];
   const rows = Array.from({ length: MAX_ROWS }, (_, row) => ({ row, right: -Infinity, lastUse: -1 }));
   for (const group of groups) {
@@ -84,7 +82,7 @@ export function layoutClips(
     if (!clip) continue;
     const [x, isRing] = [xOf(clip.input.atUs), isMoment(clip)];
     const mark = isRing ? { left: x - PX.ringRadius, right: x + PX.ringRadius } : barOf(clip);
-    const place = placeLabel(group.label, mark, widthPx, isRing ? [] : bars);
+    const place = placeLabel(group.label, mark, widthPx, isRing);
     // A ring may sit on the end of a bar, as a restart does on its crash.
     const left = Math.min(x, place?.left ?? x);
     const free =
@@ -97,7 +95,7 @@ export function layoutClips(
     free.right = Math.max(
       free.right,
       barEnd,
-      place && place.side !== 'inside' ? place.right + PX.padding : 0,
+      place && place.side !== 'before' ? place.right + PX.padding : 0,
     );
     free.lastUse = placed.length;
     placed.push({ ...group, row: free.row, mark, place });

@@ -30,7 +30,7 @@ export function TrailText({ chart, trail, current, isOneLine = false }: TrailTex
         <span key={index}>
           {index > 0 && <span> → </span>}
           <span className={styles.state}>{label}</span>
-          {stay !== '' && <span className={styles.stay}>{stay}</span>}
+          {stay !== '' && <span>{stay}</span>}
         </span>
       ))}
     </p>
