@@ -10,6 +10,13 @@ export type SheetId = ToolId | 'labs' | 'charts';
 /** The sheet that is open below the diagram on a narrow screen; `labs` is a menu on a wide one. */
 export const useSheet = create<{ open: SheetId | null }>(() => ({ open: null }));
 
+/** *More charts* has been pressed, and the charts that it adds have not been scrolled into sight yet. */
+export const useMoreCharts = create<{ awaitsReveal: boolean }>(() => ({ awaitsReveal: false }));
+
+export function moreChartsRevealed(): void {
+  useMoreCharts.setState({ awaitsReveal: false });
+}
+
 /** From this width on, everything has its own place beside the canvas. */
 export const WIDE_SCREEN = '(min-width: 900px)';
 
@@ -55,6 +62,7 @@ function showAllCharts(): void {
   const { charts, belowChart } = arrangeColumns(tools, innerWidth, true);
   (charts === 'row' || charts === 'none' ? tools : belowChart).forEach(closeTool);
   setMoreCharts(true);
+  useMoreCharts.setState({ awaitsReveal: true });
 }
 
 /** Closes whatever covers the canvas. */

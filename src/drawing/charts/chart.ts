@@ -21,8 +21,8 @@ export interface Series {
   stroke?: number;
   dash?: string;
   /**
-   * The label is placed at one of the anchors. Earlier anchors are preferred. An optional label is left out where it
-   * would stand on or beyond another line, and seem to name that.
+   * The label is placed at one of the anchors. Earlier anchors are preferred. A label without room there goes
+   * into the legend, unless it is optional.
    */
   label?: { text: string; anchors: readonly Point[]; isOptional?: boolean };
 }
@@ -37,6 +37,15 @@ export interface Reading {
   before?: string;
   /** The value on the y axis. The lesson chart places the number near that height. */
   value?: number;
+}
+
+/** One measure over time. Each value covers the interval that ends at its point. */
+export interface Trend {
+  name: string;
+  points: readonly Point[];
+  /** The current value, as in the headline. */
+  now: number;
+  format: (value: number) => string;
 }
 
 /** An injected fault or change, drawn as a band. `words` is its label; empty for none. */
@@ -72,12 +81,16 @@ export interface Chart {
   top: number;
   /** The highest value in view. A chart whose axis does not depend on its data has none. */
   peak?: number;
+  /** Stands in for the y axis while all values are zero. */
+  emptyText?: string;
   /** Writes the label of the top gridline; empty for a chart of lanes. */
   formatTop: (top: number) => string;
   /** Text at fixed positions. With `us` it is centred on that time; otherwise it labels a lane at the left. */
   notes?: readonly { text: string; value: number; ink: Ink; us?: number; withinUs?: number }[];
   /** The start of the incomplete window, whose data are drawn faded. */
   paleFromUs?: number;
+  /** What the description for screen readers tells, from before the fault until now. */
+  trends?: readonly Trend[];
   /** The exact values, for the tooltip and the CSV file. Each value covers the interval that ends at its point. */
   table: { unit: string; columns: readonly { title: string; points: readonly Point[] }[] };
 }
@@ -93,6 +106,8 @@ export interface Frame {
   range: Range;
   playheadUs: number;
   faults: readonly Fault[];
+  /** The input since which the descriptions tell the trends. */
+  cause?: { atUs: number; isFault: boolean };
   /** If set, everything after the playhead is a forecast, and this is its label. */
   forecast?: string;
 }

@@ -63,6 +63,11 @@ export function diamondAt(
   };
 }
 
-export function followLabel({ exemplar, value }: Exemplar): string {
-  return exemplar === 'failed' ? 'Follow a failed request' : `Follow slowest: ${formatLatency(value)}`;
+export function followLabel({ exemplar }: Exemplar): string {
+  return exemplar === 'failed' ? 'Follow a failure' : 'Follow slowest';
+}
+
+/** The label with the latency, which the chart does not plot. */
+export function followHint(one: Exemplar): string {
+  return one.exemplar === 'failed' ? followLabel(one) : `${followLabel(one)}: ${formatLatency(one.value)}`;
 }

@@ -181,6 +181,12 @@ export function labChart(input: LabChartInput): Chart {
     peak,
     top: specTop > 0 && peak <= specTop ? specTop : top || 1,
     formatTop: format,
+    trends: plotted.map((line) => ({
+      name: all.length === 1 ? spec.title : line.label,
+      points: line.points,
+      now: latestValue(line),
+      format,
+    })),
     table: { unit, columns: all.map(({ label, points }) => ({ title: label, points })) },
   };
 }

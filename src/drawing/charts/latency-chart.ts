@@ -12,6 +12,7 @@ import {
   readingInk,
   resolutionOf,
   signalChart,
+  signalTrend,
   windowSubtitle,
   type Resolution,
   type SignalInput,
@@ -137,6 +138,7 @@ export function latencyChart(input: SignalInput): Chart {
       present || lab.waits ? undefined : exemplarsOf(data, (one) => slowestOf(one, isStuck(input, one))),
     ...fitAxis(series, frame.range, MIN_TOP_MS),
     formatTop: format,
+    trends: [signalTrend(input, 'p99', ({ p99Ms }) => p99Ms, format)],
     ...signalChart(input, 'ms', {
       p50: (one) => one.p50Ms,
       p99: (one) => one.p99Ms,

@@ -7,6 +7,7 @@ import type { Chart, Frame } from './chart';
 import { diamondAt } from './exemplars';
 import { placeFaultLabels } from './fault-labels';
 import { Labels, type Box, type Label } from './labels';
+import { labelSeries } from './series-labels';
 
 export interface ChartStyle {
   width: number;
@@ -40,9 +41,14 @@ export interface Layout {
 /** The opacity of the background-coloured overlay that fades incomplete and forecast data. */
 const FADE_OPACITY = 0.6;
 
-/** How far above the plot the labels of faults stand: clear of a dot at its top. */
-function faultBaselineOf(fontSize: number): number {
-  return 4 + Math.ceil(fontSize / 5);
+/** From the centre of an exemplar's diamond to its tips. */
+const DIAMOND_PX = 7;
+/** A plot gives up a row for the legend only if it keeps this height, as a multiple of the font size. */
+const MIN_PLOT_HEIGHT = 3;
+
+/** How far above the plot the labels of faults stand: clear of a dot or a diamond at its top. */
+function faultBaselineOf({ isLesson }: Chart, fontSize: number): number {
+  return (isLesson ? 4 : DIAMOND_PX) + Math.ceil(fontSize / 5);
 }
 
 /** The width that the labels left of the plot need. */
@@ -61,9 +67,15 @@ export function axisWidthOf(chart: Chart, fontSize: number): number {
 
 function plotOf(chart: Chart, { width, height, fontSize, namesFaults, axisPx }: ChartStyle): Box {
   const x = axisPx ?? axisWidthOf(chart, fontSize);
-  const y = namesFaults
-    ? Math.ceil(0.85 * fontSize) + faultBaselineOf(fontSize)
+  const leastY = namesFaults
+    ? Math.ceil(0.85 * fontSize) + faultBaselineOf(chart, fontSize)
     : Math.ceil(fontSize / 2) + 1;
+  // The row is kept while it is empty, so that the plot does not move.
+  const belowLegend = (namesFaults ? leastY : 3) + Math.ceil(fontSize);
+  const hasLegendRow =
+    chart.series.some(({ label }) => label) &&
+    height - belowLegend - fontSize - 6 >= MIN_PLOT_HEIGHT * fontSize;
+  const y = hasLegendRow ? belowLegend : leastY;
   return { x, y, width: Math.max(1, width - x - 5), height: Math.max(1, height - y - fontSize - 6) };
 }
 
@@ -74,7 +86,7 @@ function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, fo
   const isNow =
     forecast === undefined && playheadUs <= range.toUs && xOf(playheadUs) > plot.x + plot.width * 0.9;
   labels.put({
-    text: chart.formatTop(chart.top),
+    text: chart.emptyText === undefined ? chart.formatTop(chart.top) : '',
     x: plot.x - 6,
     y: plot.y + fontSize * 0.35,
     anchor: 'end',
@@ -115,7 +127,29 @@ function addNotes(chart: Chart, { range }: Frame, plot: Box, labels: Labels, fon
   }
 }
 
+/** Writes above the zero line, in the widest gap between the vertical lines. */
+function addEmptyText(text: string, plot: Box, lines: readonly Box[], labels: Labels): void {
+  const edges = [plot.x, ...lines.map(({ x }) => x).sort((a, b) => a - b), plot.x + plot.width];
+  const gaps = edges.slice(1).map((right, i) => ({ right, width: right - (edges[i] ?? 0) }));
+  const { right, width } = gaps.reduce((widest, gap) => (gap.width > widest.width ? gap : widest));
+  if (labels.widthOf(text) + 4 > width) return;
+  labels.putIfFree({
+    text,
+    x: right - width / 2,
+    y: plot.y + plot.height - 10,
+    anchor: 'middle',
+    ink: 'ink3',
+  });
+}
+
+function diamondBoxes({ exemplars, top }: Chart, { range }: Frame, plot: Box): Box[] {
+  if (!exemplars?.peak) return [];
+  const { x, y } = diamondAt(exemplars.peak, plot, range, top);
+  return [{ x: x - DIAMOND_PX, y: y - DIAMOND_PX, width: 2 * DIAMOND_PX, height: 2 * DIAMOND_PX }];
+}
+
 function addFaultLabels(
+  chart: Chart,
   { range, faults, forecast, playheadUs }: Frame,
   plot: Box,
   labels: Labels,
@@ -125,7 +159,7 @@ function addFaultLabels(
   const marked = all
     .filter(({ fromUs, toUs, words }) => words !== '' && toUs >= range.fromUs && fromUs <= range.toUs)
     .map((fault) => ({ ...fault, x: plot.x + Math.max(0, pixelOf(range, plot.width, fault.fromUs)) }));
-  const y = plot.y - faultBaselineOf(labels.fontSize);
+  const y = plot.y - faultBaselineOf(chart, labels.fontSize);
   for (const label of placeFaultLabels(marked, [plot.x, width], labels))
     labels.put({ ...label, y, anchor: 'start', ink: 'you', isBold: true });
 }
@@ -173,7 +207,7 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
       ink: 'you',
       opacity: 0.09,
     })),
-    ...(chart.notes ? [] : [{ ...plot, height: 1, ink: 'line' } as const]),
+    ...(chart.notes || chart.emptyText !== undefined ? [] : [{ ...plot, height: 1, ink: 'line' } as const]),
     { ...plot, y: plot.y + plot.height, height: 1, ink: 'line2' },
   ];
   const paleFromUs = forecast === undefined ? chart.paleFromUs : playheadUs;
@@ -200,12 +234,11 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
   const labels = new Labels(style.fontSize);
   addAxisLabels(chart, frame, plot, labels, style.fontSize);
   addNotes(chart, frame, plot, labels, style.fontSize);
-  if (style.namesFaults) addFaultLabels(frame, plot, labels, style.width);
-  const peak =
-    style.hasDiamond && chart.exemplars?.peak && diamondAt(chart.exemplars.peak, plot, range, chart.top);
-  const diamond = peak ? [{ x: peak.x - 7, y: peak.y - 7, width: 14, height: 14 }] : [];
-  labels.labelSeries(chart, range, plot, [...lines, ...diamond]);
+  if (style.namesFaults) addFaultLabels(chart, frame, plot, labels, style.width);
+  if (chart.emptyText !== undefined) addEmptyText(chart.emptyText, plot, lines, labels);
+  const marks = [...lines, ...(style.hasDiamond ? diamondBoxes(chart, frame, plot) : [])];
+  const swatches = labelSeries({ chart, range, plot, marks, labels });
   const boxes = labels.placed.map((label) => labels.boxOf(label));
-  const over = [...fade, ...lines.flatMap((line) => interrupted(line, boxes))];
+  const over = [...fade, ...swatches, ...lines.flatMap((line) => interrupted(line, boxes))];
   return { plot, under: under.filter(hasArea), over: over.filter(hasArea), labels: labels.placed };
 }

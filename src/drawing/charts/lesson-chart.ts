@@ -85,8 +85,7 @@ function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Pl
 }
 
 function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, metric: Plotted): [Curve, Curve?] {
-  const says = data.member ? metric.says.replace(data.member, 'the busiest server') : metric.says;
-  const words = frame.forecast === undefined ? says : `${says} at ${formatTime(atUs)}`;
+  const words = frame.forecast === undefined ? metric.says : `${metric.says} at ${formatTime(atUs)}`;
   const current = { points: pointsFromPairs(data.points), value: data.value, words };
   if (!other) return [current];
   const points = pointsFromPairs(other.data.points).filter(({ us }) => us <= atUs);
@@ -128,7 +127,20 @@ function endsHigher({ now, before, toldUs, everyUs }: StagedLessonStep): boolean
   return atOutcome(now) > atOutcome(before);
 }
 
-function readingOf(id: string, { value, words }: Curve, ink: Ink, { says, one, format }: Plotted): Reading {
+/** A caption without the part that the title says already. */
+function withoutTitle(words: string, title: string): string {
+  const at = ` ${words} `.toLowerCase().indexOf(` ${title} `.toLowerCase());
+  return at < 0 ? words : `${words.slice(0, at).trim()}${words.slice(at + title.length)}`.trim();
+}
+
+function readingOf(
+  id: string,
+  curve: Curve,
+  ink: Ink,
+  { says, one, format }: Plotted,
+  title: string,
+): Reading {
+  const [value, words] = [curve.value, withoutTitle(curve.words, title)];
   const number = (format ?? (value < 1e6 || Number.isNaN(value) ? formatLessonNumber : formatNumber))(value);
   if (one !== undefined)
     return { id, number, words: value === 1 ? words.replace(says, one) : words, ink, value };
@@ -136,47 +148,53 @@ function readingOf(id: string, { value, words }: Curve, ink: Ink, { says, one, f
   return { id, number, words: /^with(out)? /.test(words) ? words : afterNumber(number, words), ink, value };
 }
 
+function seriesOf(current: Curve, other: Curve | undefined, ink: Ink, isOnTop: boolean): Series[] {
+  const endDot = (ofRun: Curve): Point[] => dots(ofRun.points.slice(-1));
+  const compared: Series[] = other
+    ? [
+        {
+          id: 'other',
+          ink: 'ink2',
+          points: withoutLevelPoints(other.points),
+          fill: 'hatch',
+          stroke: 1.5,
+          dash: '4 4',
+        },
+        { id: 'other end', ink: 'ink2', points: endDot(other), stroke: 8 },
+      ]
+    : [];
+  // A solid fill would hide a comparison run that is lower.
+  const fill = ink === 'acc' || (other && isOnTop) ? 'tint' : 'solid';
+  return [
+    ...compared,
+    { id: 'own', ink, points: withoutLevelPoints(current.points), stroke: 2, fill },
+    { id: 'own end', ink, points: endDot(current), stroke: 8 },
+  ];
+}
+
 export function lessonChart(input: LessonInput): Chart {
-  const { subject, plotted: metric, data, frame, atUs } = input;
+  const { subject, plotted, data, frame, atUs } = input;
   const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
+  const member = step ? undefined : data.member;
+  const metric = member ? { ...plotted, says: plotted.says.replace(member, 'the busiest server') } : plotted;
   const [current, other] = step ? curvesInStep(input, step, metric) : curvesInFreePlay(input, metric);
   const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
   const { curve, number } = inksOf(input, current, data.sinceUs > 0 && data.sinceUs <= atUs + 1, atUs);
   const isOnTop = !step || endsHigher(step.staged);
-  const endDot = (ofRun: Curve): Point[] => dots(ofRun.points.slice(-1));
-  const series: Series[] = [
-    ...(other
-      ? [
-          {
-            id: 'other',
-            ink: 'ink2',
-            points: withoutLevelPoints(other.points),
-            fill: 'hatch',
-            stroke: 1.5,
-            dash: '4 4',
-          } as const,
-          { id: 'other end', ink: 'ink2', points: endDot(other), stroke: 8 } as const,
-        ]
-      : []),
-    // A solid fill would hide a comparison run that is lower.
-    {
-      id: 'own',
-      ink: curve,
-      points: withoutLevelPoints(current.points),
-      stroke: 2,
-      fill: curve === 'acc' || (other && isOnTop) ? 'tint' : 'solid',
-    },
-    { id: 'own end', ink: curve, points: endDot(current), stroke: 8 },
-  ];
+  const series = seriesOf(current, other, curve, isOnTop);
+  const title = recovery ?? metric.title ?? metric.says;
   const readings = [
-    readingOf('own', current, number, metric),
-    ...(other ? [readingOf('other', other, 'ink2', metric)] : []),
+    readingOf('own', current, number, metric, title),
+    ...(other ? [readingOf('other', other, 'ink2', metric, title)] : []),
   ];
   const { peak, top } = fitAxis(series, frame.range, MIN_TOP);
-  const title = recovery ?? metric.title ?? metric.says;
+  const [name, format] = [
+    title.charAt(0).toUpperCase() + title.slice(1),
+    metric.format ?? formatLessonNumber,
+  ];
   return {
     id: 'lesson',
-    title: title.charAt(0).toUpperCase() + title.slice(1),
+    title: name,
     subtitle: recovery ? 'now' : [input.whose, subtitleOf(input)].filter(Boolean).join(', '),
     help: 'The key metric of this lab, or the main effect of your fault.',
     isLesson: true,
@@ -184,7 +202,14 @@ export function lessonChart(input: LessonInput): Chart {
     series,
     peak,
     top: metric.says === '%' && peak <= 100 ? Math.min(top, 100) : top,
-    formatTop: metric.format ?? formatLessonNumber,
+    emptyText:
+      peak > 0 || current.value !== 0
+        ? undefined
+        : metric.stat === 'count' && !recovery
+          ? 'None so far'
+          : 'None in this period',
+    formatTop: format,
+    trends: [{ name, points: current.points, now: current.value, format }],
     table: {
       unit: '',
       columns: [current, ...(other ? [other] : [])].map(({ words, points }) => ({

@@ -5,7 +5,7 @@ import { SIGNAL_CHART_IDS } from '../../scenario/lab/signals';
 import { formatRate, formatRatio } from '../../scenario/text/signal-format';
 import { formatReading } from './ticks';
 import { formatTime, type Range } from './time-axis';
-import type { Chart, Frame } from './chart';
+import type { Chart, Frame, Trend } from './chart';
 import { latencyFormat } from './latency-chart';
 import type { Row } from './row';
 import { valueAt } from './shapes';
@@ -86,6 +86,37 @@ export function describeChart({ node, title, subtitle, readings }: Chart): strin
     `${before ? `from ${before} to ` : ''}${number} ${words}`.trim(),
   );
   return `${`${node ?? ''} ${title}`.trim()} (${subtitle}): ${numbers.join(', ')}.`;
+}
+
+function describeTrend({ name, points, now, format }: Trend, cause: NonNullable<Frame['cause']>): string {
+  const known = points.filter(({ value }) => !Number.isNaN(value));
+  const before = known.findLast(({ us }) => us <= cause.atUs);
+  // Without an earlier value, such as when the fault has scrolled out, the first one stands in.
+  const start = before ?? known.at(0);
+  const current = `now ${Number.isNaN(now) ? 'no value' : format(now)}`;
+  if (!start) return `${name}: ${current}.`;
+  const since = known.filter(({ us }) => us > cause.atUs && us >= start.us);
+  const extreme = (word: string, sign: number): string[] => {
+    const furthest = since.reduce((most, one) => (sign * one.value > sign * most.value ? one : most), start);
+    const text = format(furthest.value);
+    return text === format(start.value) ? [] : [`${word} ${text} at ${formatTime(furthest.us)}`];
+  };
+  const extremes = [...extreme('lowest', -1), ...extreme('highest', 1)];
+  const when = before
+    ? `before the ${cause.isFault ? 'fault' : 'change'} at ${formatTime(cause.atUs)}`
+    : `at ${formatTime(start.us)}`;
+  const isUnchanged = extremes.length === 0 && since.length > 0 && format(now) === format(start.value);
+  const parts = [
+    `${format(start.value)} ${when}`,
+    ...(isUnchanged ? ['unchanged since'] : extremes),
+    current,
+  ];
+  return `${name}: ${parts.join(', ')}.`;
+}
+
+/** For each measure of a chart: its value before the fault, its extremes since, and its current value. */
+export function describeTrends({ trends = [] }: Chart, { cause, forecast }: Frame): string {
+  return cause && forecast === undefined ? trends.map((trend) => describeTrend(trend, cause)).join(' ') : '';
 }
 
 /** The faults that a chart marks, in one sentence; empty without any. */

@@ -6,7 +6,7 @@ import { epochInk } from '../pens/epochs';
 import { epochOf, familyOf, roleStyleOf } from './roles';
 import { lanesOf, spansIn, type Lane, type Span } from './role-spans';
 import { formatTime, type Range } from './time-axis';
-import type { Chart, Frame, Point, Series } from './chart';
+import type { Chart, Frame, Point, Series, Trend } from './chart';
 
 export interface RolesInput extends ClusterHistory {
   nodes: RunDescription['nodes'];
@@ -48,22 +48,23 @@ function barsOf(lane: Lane, span: Span, history: ClusterHistory): Bar[] {
   return splitByQuorum(history, lane.node, span).map((part) => ({ ...span, ...part }));
 }
 
-/** The periods of a range in which no running leader can reach a quorum. */
-function leaderlessPeriods(
-  lanes: readonly Lane[],
-  history: ClusterHistory,
-  { fromUs, toUs }: Range,
-): Range[] {
-  const leaderSpans = lanes
+/** The periods of a range in which each running leader can reach a quorum, in order of their start. */
+function leadingSpans(lanes: readonly Lane[], history: ClusterHistory, { fromUs, toUs }: Range): Bar[] {
+  return lanes
     .flatMap((lane) =>
       spansIn(lane, fromUs, toUs, toUs)
         .flatMap((span) => barsOf(lane, span, history))
         .filter((bar) => isLeading(lane, bar) && !bar.loss),
     )
     .sort((a, b) => a.fromUs - b.fromUs);
+}
+
+/** The periods of a range in which no running leader can reach a quorum. */
+function leaderlessPeriods(lanes: readonly Lane[], history: ClusterHistory, range: Range): Range[] {
+  const { fromUs, toUs } = range;
   const gaps: Range[] = [];
   let us = fromUs;
-  for (const span of [...leaderSpans, { fromUs: toUs, toUs }]) {
+  for (const span of [...leadingSpans(lanes, history, range), { fromUs: toUs, toUs }]) {
     if (span.fromUs > us) gaps.push({ fromUs: us, toUs: span.fromUs });
     us = Math.max(us, span.toUs);
   }
@@ -90,6 +91,24 @@ function barOf(lane: Lane, span: Bar): { ink: Ink; isHatched: boolean; thick: nu
     isHatched: false,
     thick: BAR_HEIGHT[roleStyle] ?? DEFAULT_BAR_HEIGHT,
     text: roleStyle === 'leader' ? leaderLabel : roleStyle === 'candidate' ? stateLabel : '',
+  };
+}
+
+/** The number of running leaders that can reach a quorum, from just before the fault. */
+function leaderTrend(lanes: readonly Lane[], input: RolesInput, leader: string): Trend {
+  const { cause, playheadUs } = input.frame;
+  const fromUs = Math.max(0, (cause?.atUs ?? playheadUs) - 1);
+  const spans = leadingSpans(lanes, input, { fromUs, toUs: playheadUs });
+  const countAt = (us: number): number => spans.filter((span) => span.fromUs <= us && us < span.toUs).length;
+  const changes = spans
+    .flatMap((span) => [span.fromUs, span.toUs])
+    .filter((us) => us > fromUs && us < playheadUs);
+  return {
+    name: `${leader.charAt(0).toUpperCase()}${leader.slice(1)}s with a quorum`,
+    // A change at the fault itself comes after it.
+    points: [fromUs, ...changes.sort((a, b) => a - b)].map((us) => ({ us: us + 1, value: countAt(us) })),
+    now: countAt(playheadUs - 1),
+    format: String,
   };
 }
 
@@ -139,14 +158,14 @@ export function rolesChart(input: RolesInput): Chart {
   return {
     id: 'lesson',
     title: `${leader.charAt(0).toUpperCase()}${leader.slice(1)} and ${epoch}`,
-    subtitle: 'of each server',
+    subtitle: sinceUs > 0 ? `of each server, counted from ${formatTime(sinceUs)}` : 'of each server',
     help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line is a follower. Each ${epoch} has a colour. A server that cannot reach a quorum may still hold the role, but that counts as time without a ${leader}.`,
     isLesson: true,
     readings: [
       {
         id: 'leaderless',
         number,
-        words: `without a ${leader}, ${sinceUs > 0 ? `counted from ${formatTime(sinceUs)}` : 'in total'}`,
+        words: `without a ${leader}`,
         ink: leaderlessUs > 0 && sinceUs > 0 ? 'bad' : 'ink',
         value: lanes.length,
       },
@@ -155,6 +174,7 @@ export function rolesChart(input: RolesInput): Chart {
     top: Math.max(1, lanes.length),
     formatTop: () => '',
     notes,
+    trends: [leaderTrend(lanes, input, leader)],
     table: { unit: '', columns: [{ title: `without a ${leader}`, points: edges }] },
   };
 }

@@ -194,7 +194,13 @@ function nodeSignals(input: RowInput, frame: Frame): Chart[] {
 
 export function rowOf(input: RowInput): Row {
   const { range, data, forecast, charts, opened, lab } = input;
-  const frame = { range, playheadUs: data.atUs, faults: faultsOf(input), forecast: forecast?.words };
+  const frame: Frame = {
+    range,
+    playheadUs: data.atUs,
+    faults: faultsOf(input),
+    cause: data.signals.fault,
+    forecast: forecast?.words,
+  };
   const { signals, atUs } = forecast?.data ?? data;
   const scope = chartScope(input);
   const { own: labCharts, ofNode } = declaredCharts(input, frame);

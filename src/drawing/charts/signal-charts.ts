@@ -5,9 +5,9 @@ import type { Ink } from '../pens/colours';
 import { formatRate, formatRatio, throughputUnit } from '../../scenario/text/signal-format';
 import { formatTime } from './time-axis';
 import { fitAxis } from './axes';
-import type { Chart, EarlierChart, Frame, Reading, Series } from './chart';
+import type { Chart, EarlierChart, Frame, Reading, Series, Trend } from './chart';
 import { exemplarsOf, failedOf } from './exemplars';
-import { anchorsOf, bars, steps } from './shapes';
+import { anchorsOf, bars, highest, steps } from './shapes';
 
 export interface SignalInput {
   /** During a forecast, the forecast's data. */
@@ -129,6 +129,31 @@ export function signalChart(
   };
 }
 
+/** A signal in the complete windows, also those that have scrolled out since the fault. */
+export function signalTrend(
+  { data: { fault, windows, now }, atUs }: SignalInput,
+  name: string,
+  read: (window: Signals) => number,
+  format: Trend['format'],
+): Trend {
+  const earlier = fault?.earlier ?? [];
+  const shown = windows.filter(({ toUs }) => toUs > (earlier.at(-1)?.toUs ?? 0));
+  const points = [...earlier, ...shown]
+    .filter(({ toUs }) => toUs <= atUs)
+    .map((window) => ({ us: window.toUs, value: read(window) }));
+  return { name, points, now: read(now), format };
+}
+
+function throughputTrends(input: SignalInput): Trend[] {
+  const perSec = (rate: number): string => `${formatRate(rate)} req/s`;
+  const fallbacks = signalTrend(input, 'Fallbacks', ({ fallback }) => fallback, perSec);
+  return [
+    signalTrend(input, 'Error rate', ({ errorRate }) => errorRate, formatRatio),
+    signalTrend(input, 'Throughput', ({ throughput }) => throughput, perSec),
+    ...(highest(fallbacks.points) > 0 ? [fallbacks] : []),
+  ];
+}
+
 const STACK = [
   { id: 'ok', ink: 'acc', base: () => 0 },
   { id: 'fallback', ink: 'warn', base: ({ ok }: Signals) => ok },
@@ -239,6 +264,7 @@ export function throughputChart(input: SignalInput): Chart {
     // A line that gives way to others was drawn until then, so the axis covers it too.
     ...fitAxis(all, frame.range, LOW_TRAFFIC.perSec),
     formatTop: formatRate,
+    trends: throughputTrends(input),
     ...signalChart(input, 'req/s', {
       offered: (one) => one.offered,
       ok: (one) => one.ok,
@@ -280,6 +306,7 @@ export function hitRatioChart(input: SignalInput): Chart {
     series: [own, ...(other?.isFirstRun === false ? comparisonSeries(input, read) : [])],
     top: 100,
     formatTop: () => '100 %',
+    trends: [signalTrend(input, 'Hit ratio', ({ hitRatio }) => hitRatio, formatRatio)],
     ...signalChart(input, '%', { 'hit ratio': read }),
   };
 }
@@ -300,6 +327,7 @@ export function inFlightChart(input: SignalInput): Chart {
     series,
     ...fitAxis(series, frame.range, LOW_TRAFFIC.perSec),
     formatTop: formatRate,
+    trends: [signalTrend(input, 'In flight', ({ inFlight }) => inFlight, formatRate)],
     ...signalChart(input, 'requests', { 'in flight': ({ inFlight }) => inFlight }),
     paleFromUs: undefined,
   };

@@ -40,6 +40,14 @@ export interface ChartRowRequest {
   node?: string;
 }
 
+export interface ChartedFault {
+  atUs: number;
+  /** False for a change of settings or an action of a node. */
+  isFault: boolean;
+  /** The windows that have scrolled out, from shortly before the fault. */
+  earlier: Signals[];
+}
+
 export interface SignalData {
   /** The last window may be incomplete. */
   windows: Signals[];
@@ -52,6 +60,8 @@ export interface SignalData {
   previous?: Signals;
   /** The signals from the latest fault to the first window, if the fault came before that. */
   scrolledOut?: Signals;
+  /** The latest fault, or else the first other input. */
+  fault?: ChartedFault;
   latencies: SingleLatencies | null;
   /** The names of the clients that are counted. Empty when all are. */
   whose: readonly string[];
@@ -78,6 +88,8 @@ const MAX_WINDOWS = 60;
 const MAX_SINGLE_LATENCIES = 400;
 /** Caches are cold at first, which would count against the first setting. */
 const WARM_UP_US = 5 * US_PER_S;
+/** Under light traffic, the last window before a fault may have no value. */
+const BEFORE_FAULT_US = 3 * US_PER_S;
 const BASELINE_US = 10 * US_PER_S;
 
 export function chartRowData(
@@ -113,7 +125,7 @@ function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: S
   const spans = windowsOf(run, grid, range, MAX_WINDOWS);
   return {
     windows: signalsIn(run, scope, spans),
-    scrolledOut: scrolledOutSignals(run, scope, spans),
+    ...faultSignals(run, scope, grid, spans),
     now: signalsNow(run, scope, grid),
     baseline: signalsIn(run, scope, [baseline])[0],
     ...steadySignals(run, scope),
@@ -124,19 +136,33 @@ function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: S
   };
 }
 
-function scrolledOutSignals(
+function faultSignals(
   run: ReplayableRun,
   scope: SignalScope,
+  grid: Grid,
   shown: readonly Span[],
-): Signals | undefined {
+): Pick<SignalData, 'scrolledOut' | 'fault'> {
   const [toUs, endUs] = [shown.at(0)?.fromUs ?? 0, shown.at(-1)?.toUs ?? 0];
   const begun = run.sim.edges.filter(
     ({ atUs, ends, input }) => !ends && !isSentRequest(input) && input.action !== 'traffic' && atUs < endUs,
   );
   // Some labs inject their fault with a setting or a node's action.
   const fault = begun.findLast(({ input: { action } }) => isFaultName(action)) ?? begun.at(0);
-  if (!fault || fault.atUs >= toUs) return undefined;
-  return signalsIn(run, scope, [{ fromUs: fault.atUs - (fault.atUs % US_PER_S), toUs }])[0];
+  if (!fault) return {};
+  const { atUs, input } = fault;
+  const before = windowsOf(run, grid, { fromUs: Math.max(0, atUs - BEFORE_FAULT_US), toUs: atUs }).filter(
+    (span) => span.toUs <= Math.min(atUs, toUs),
+  );
+  const since = atUs < toUs ? windowsOf(run, grid, { fromUs: atUs, toUs }, MAX_WINDOWS) : [];
+  const whole = atUs < toUs ? [{ fromUs: atUs - (atUs % US_PER_S), toUs }] : [];
+  return {
+    fault: {
+      atUs,
+      isFault: isFaultName(input.action),
+      earlier: signalsIn(run, scope, [...before, ...since]),
+    },
+    scrolledOut: signalsIn(run, scope, whole).at(0),
+  };
 }
 
 function steadySignals(run: ReplayableRun, scope: SignalScope): Pick<SignalData, 'steady' | 'previous'> {

@@ -7,7 +7,7 @@ import { useWhy } from '../../state/why/store';
 import type { Chart, Reading } from '../../../drawing/charts/chart';
 import type { ChartStyle } from '../../../drawing/charts/layout';
 import { cssColour } from '../../../drawing/charts/paint';
-import { describeChart, describeFaults } from '../../../drawing/charts/readout';
+import { describeChart, describeFaults, describeTrends } from '../../../drawing/charts/readout';
 import type { Row } from '../../../drawing/charts/row';
 import { ChartMenu } from './chart-menu';
 import styles from './charts.module.css';
@@ -23,8 +23,8 @@ interface ChartCardProps {
   /** The chart's position in the row. Only the first chart labels the faults. */
   index: number;
   fontSize?: number;
-  /** Compact layout: the headline number is beside the title instead of below it. */
-  isLow?: boolean;
+  /** The numbers have a row of their own, instead of standing at the right of the title. */
+  isStacked?: boolean;
   /** Only the title and the numbers. */
   isFolded?: boolean;
   /** In a column, the left edge of all plots. The chart of the lesson then looks like the others. */
@@ -40,7 +40,7 @@ export function ChartCard({
   chart,
   index,
   fontSize = 12,
-  isLow = false,
+  isStacked = false,
   isFolded = false,
   axisPx,
   children,
@@ -48,7 +48,6 @@ export function ChartCard({
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const { readings } = chart;
   const isLesson = chart.isLesson === true && axisPx === undefined && !isFolded;
   // During a replay the charts end at its playhead, so their slowest request would keep changing.
   const canFollow = useWhy(({ canReplay, replay }) => canReplay && !replay);
@@ -68,33 +67,24 @@ export function ChartCard({
   );
   const laidOut = useChartLayout(chart, row.frame, chartStyle, index);
   const exemplars = canFollow ? laidOut?.chart.exemplars : undefined;
-  const fractionAbove =
-    readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / chart.top || 0) : undefined;
   return (
     <figure
       className={classes(
         styles.chart,
-        isLesson ? styles.lesson : isLow && styles.compact,
+        isLesson ? styles.lesson : !isStacked && styles.standard,
+        index === 0 && styles.first,
         isFolded && styles.folded,
       )}
       data-chart={chart.id}
       aria-labelledby={id}
+      aria-describedby={isFolded ? `${id}words` : undefined}
     >
-      <div
-        className={styles.head}
-        title={`${chart.node ?? ''} ${chart.title}: ${chart.subtitle}. ${chart.help}`.trim()}
-      >
-        <h2 id={id}>
-          {chart.node !== undefined && <span className={styles.node}>{chart.node} </span>}
-          {chart.title}
-        </h2>
-        <span className={styles.subtitle}>{chart.subtitle}</span>
-        {children}
-      </div>
-      <div className={styles.numbers} data-numbers style={{ '--above': fractionAbove } as CSSProperties}>
-        {readings.map((reading, i) => (
-          <LargeNumber key={i} {...reading} />
-        ))}
+      <div className={styles.header}>
+        <Heading id={id} chart={chart}>
+          {children}
+        </Heading>
+        <Numbers chart={chart} />
+        {exemplars?.worst && <FollowButton row={row} exemplar={exemplars.worst} />}
       </div>
       <div ref={box} className={styles.plot}>
         {laidOut && (
@@ -110,16 +100,43 @@ export function ChartCard({
             <Drawing {...laidOut} />
           </Surface>
         )}
-        {laidOut && exemplars?.worst && (
-          <FollowButton row={row} exemplar={exemplars.worst} plot={laidOut.layout.plot} />
-        )}
+        {!isFolded && <ChartMenu chart={chart} frame={row.frame} />}
       </div>
       {!isFolded && chart.comparison !== undefined && <p className={styles.comparison}>{chart.comparison}</p>}
-      {!isFolded && <ChartMenu chart={chart} frame={row.frame} />}
       <p id={`${id}words`} hidden>
-        {describeChart(chart)} {index === 0 && describeFaults(row.frame)} {chart.help}
+        {describeChart(chart)} {describeTrends(chart, row.frame)} {index === 0 && describeFaults(row.frame)}{' '}
+        {chart.help}
       </p>
     </figure>
+  );
+}
+
+function Heading({ id, chart, children }: { id: string; chart: Chart; children: ReactNode }): ReactNode {
+  return (
+    <div
+      className={styles.head}
+      data-head
+      title={`${chart.node ?? ''} ${chart.title}: ${chart.subtitle}. ${chart.help}`.trim()}
+    >
+      <h2 id={id}>
+        {chart.node !== undefined && <span className={styles.node}>{chart.node} </span>}
+        {chart.title}
+      </h2>
+      <span className={styles.subtitle}>{chart.subtitle}</span>
+      {children}
+    </div>
+  );
+}
+
+function Numbers({ chart: { readings, top } }: { chart: Chart }): ReactNode {
+  const fractionAbove =
+    readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / top || 0) : undefined;
+  return (
+    <div className={styles.numbers} data-numbers style={{ '--above': fractionAbove } as CSSProperties}>
+      {readings.map((reading, i) => (
+        <LargeNumber key={i} {...reading} />
+      ))}
+    </div>
   );
 }
 
@@ -127,7 +144,7 @@ function LargeNumber({ number, words, ink, before }: Reading) {
   return (
     <p style={{ color: cssColour(ink) }} data-ink={ink} data-long={number.length > 4}>
       {before !== undefined && <span className={styles.currentValue}>{before} → </span>}
-      <b>{number}</b> <span>{words}</span>
+      <b>{number}</b> {words !== '' && <span>{words}</span>}
     </p>
   );
 }

@@ -1,14 +1,15 @@
 /** The live charts of a run, one above the other. Their plots share a left edge, so that the lines of faults align. */
-import { useRef, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
 import { useSize } from '../../../ui/use-size';
 import { axisWidthOf } from '../../../drawing/charts/layout';
+import { moreChartsRevealed, useMoreCharts } from '../../state/sheet';
 import { ChartCard } from './chart-card';
 import styles from './charts.module.css';
 import { useShownRow } from './use-row';
 
-/** Heights of a chart: with numbers only, the lowest with a plot, and the lowest with its numbers in a row of their own. */
-const HEIGHT_PX = { folded: 36, plotted: 120, roomy: 230 };
+/** Heights of a chart: with only its header, and the lowest with a plot. */
+const HEIGHT_PX = { folded: 48, plotted: 120 };
 /** Fits `100 %` and `500 ms`, so that the plots stay in place when a scale changes. */
 const MIN_AXIS_PX = 52;
 
@@ -31,6 +32,14 @@ export function ChartColumn({ shows, lead }: ChartColumnProps): ReactNode {
   const fitting = Math.floor((heightPx - count * HEIGHT_PX.folded) / (HEIGHT_PX.plotted - HEIGHT_PX.folded));
   const plottedCount = shows === 'all' ? count : Math.max(1, fitting);
   const axisPx = Math.max(MIN_AXIS_PX, ...charts.map((chart) => axisWidthOf(chart, 12)));
+  const firstAddedId = charts.find((chart) => current?.row.more.includes(chart))?.id;
+  const awaitsReveal = useMoreCharts((state) => state.awaitsReveal);
+  useLayoutEffect(() => {
+    if (!awaitsReveal || firstAddedId === undefined) return;
+    const added = box.current?.querySelector<HTMLElement>(`[data-chart="${CSS.escape(firstAddedId)}"]`);
+    box.current?.scrollTo({ top: added?.offsetTop });
+    moreChartsRevealed();
+  }, [awaitsReveal, firstAddedId]);
   return (
     <div
       ref={box}
@@ -47,7 +56,6 @@ export function ChartColumn({ shows, lead }: ChartColumnProps): ReactNode {
             chart={chart}
             index={leadCount + i}
             axisPx={axisPx}
-            isLow={shows !== 'all' && !chart.isLesson && heightPx / count < HEIGHT_PX.roomy}
             isFolded={leadCount + i >= plottedCount}
           />
         ))}

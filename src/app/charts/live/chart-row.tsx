@@ -10,8 +10,6 @@ import { useShownRow } from './use-row';
 
 /** Below this width only the first chart is plotted, and the others are reduced to numbers. */
 const MIN_WIDTH = 720;
-/** A row that is lower than `height` and at least `width` wide puts the numbers beside the titles. */
-const COMPACT_LAYOUT = { height: 180, width: 1000 };
 
 /** @param isFolded shows only the numbers of each chart */
 export function ChartRow({ isExpanded = false, isFolded = false, leastWidth = MIN_WIDTH }) {
@@ -31,34 +29,13 @@ export function ChartRow({ isExpanded = false, isFolded = false, leastWidth = MI
         (isNarrow && !isExpanded ? (
           <FirstChart {...current} />
         ) : (
-          <AllCharts
-            {...current}
-            isFolded={isFolded}
-            isLow={
-              isNarrow ||
-              (!isExpanded &&
-                !isFolded &&
-                size.height < COMPACT_LAYOUT.height &&
-                size.width >= COMPACT_LAYOUT.width)
-            }
-          />
+          <AllCharts {...current} isFolded={isFolded} />
         ))}
     </div>
   );
 }
 
-/** `isLow` selects the compact layout, with the numbers beside the titles. */
-export function AllCharts({
-  row,
-  lab,
-  isLow,
-  isFolded,
-}: {
-  row: Row;
-  lab: Lab;
-  isLow: boolean;
-  isFolded?: boolean;
-}) {
+export function AllCharts({ row, lab, isFolded = false }: { row: Row; lab: Lab; isFolded?: boolean }) {
   const { first, more } = row;
   const columns = !first[0]?.isLesson ? 'even' : first.length > 3 ? 'cache' : 'usual';
   return (
@@ -72,14 +49,14 @@ export function AllCharts({
             chart={chart}
             index={i}
             isFolded={isFolded}
-            isLow={isLow && columns !== 'cache'}
+            isStacked={isFolded}
           />
         ))}
       </div>
       {more.length > 0 && (
         <div className={styles.moreCharts}>
           {more.map((chart, i) => (
-            <ChartCard key={chart.id} row={row} lab={lab} chart={chart} index={first.length + i} isLow />
+            <ChartCard key={chart.id} row={row} lab={lab} chart={chart} index={first.length + i} />
           ))}
         </div>
       )}
@@ -89,27 +66,27 @@ export function AllCharts({
 
 function FirstChart({ row, lab }: { row: Row; lab: Lab }) {
   const [chart, ...others] = row.first;
-  const otherReadings = chart?.isLesson
-    ? others.flatMap(({ id, readings }) =>
-        readings
-          .filter(({ ink }, i) => i === 0 || ink !== 'ink2')
-          .map(({ id: name, number, words, ink }) => (
-            <span key={name} data-ink={ink}>
-              <b>{number}</b> {id === 'hit-ratio' ? 'hits' : words}
-            </span>
-          )),
-      )
-    : [];
+  const otherReadings = others.flatMap(({ id, readings }) =>
+    readings
+      .filter(({ ink }, i) => i === 0 || ink !== 'ink2')
+      .map(({ id: name, number, words, ink }) => (
+        <span key={name} data-ink={ink}>
+          <b>{number}</b> {id === 'hit-ratio' ? 'hits' : words}
+        </span>
+      )),
+  );
   return (
     chart && (
       <div className={styles.row}>
-        <ChartCard row={row} lab={lab} chart={chart} index={0} isLow>
-          <p
-            className={styles.otherReadings}
-            title={others.map(({ title, subtitle }) => `${title}: ${subtitle}`).join('\n')}
-          >
-            {otherReadings}
-          </p>
+        <ChartCard row={row} lab={lab} chart={chart} index={0}>
+          {chart.isLesson && (
+            <p
+              className={styles.otherReadings}
+              title={others.map(({ title, subtitle }) => `${title}: ${subtitle}`).join('\n')}
+            >
+              {otherReadings}
+            </p>
+          )}
         </ChartCard>
       </div>
     )

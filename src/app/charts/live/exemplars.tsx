@@ -1,4 +1,4 @@
-/** The controls with which a chart leads to a request: a diamond in a window, and a button on the time axis. */
+/** The controls with which a chart leads to a request: a diamond in a window, and a button in its header. */
 import type { ReactNode } from 'react';
 import { diamondAt, followLabel, type Exemplar } from '../../../drawing/charts/exemplars';
 import type { Box } from '../../../drawing/charts/labels';
@@ -6,9 +6,6 @@ import type { Row } from '../../../drawing/charts/row';
 import { formatTime, type Range } from '../../../drawing/charts/time-axis';
 import styles from './charts.module.css';
 import { followExemplar } from './follow-exemplar';
-
-/** The width of the time axis that has room for each label. On a narrower one, the button stands above it. */
-const MIN_AXIS_PX = { full: 215, short: 175 };
 
 interface DiamondProps {
   exemplar: Exemplar;
@@ -24,29 +21,17 @@ export function Diamond({ exemplar, plot, range, top }: DiamondProps): ReactNode
   return <span className={styles.diamond} data-exemplar-us={exemplar.fromUs} style={{ left: x, top: y }} />;
 }
 
-export function FollowButton({
-  row,
-  exemplar,
-  plot,
-}: {
-  row: Row;
-  exemplar: Exemplar;
-  plot: Box;
-}): ReactNode {
+export function FollowButton({ row, exemplar }: { row: Row; exemplar: Exemplar }): ReactNode {
   const which = exemplar.exemplar === 'failed' ? 'a failed' : 'the slowest';
-  const shortLabel = exemplar.exemplar === 'failed' ? 'Failed request' : 'Follow slowest';
   return (
     <button
       type="button"
       className={styles.follow}
-      style={{ left: plot.x + plot.width / 2 }}
       data-scrolled-out={exemplar.toUs <= row.frame.range.fromUs}
-      data-raised={plot.width < MIN_AXIS_PX.short}
-      aria-label={followLabel(exemplar)}
       title={`Replays ${which} request of ${exemplar.fromUs / 1e6}–${formatTime(exemplar.toUs)}, and shows where it spent its time`}
       onClick={() => void followExemplar(row, exemplar)}
     >
-      {plot.width < MIN_AXIS_PX.full ? shortLabel : followLabel(exemplar)}
+      {followLabel(exemplar)}
     </button>
   );
 }

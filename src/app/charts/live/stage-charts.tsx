@@ -37,7 +37,14 @@ export function StageCharts({ id, addsLatency = false }: { id?: string; addsLate
         {fontSize !== null &&
           current &&
           charts.map((chart, i) => (
-            <ChartCard key={chart.id} {...current} chart={chart} index={i} fontSize={fontSize / scale} />
+            <ChartCard
+              key={chart.id}
+              {...current}
+              chart={chart}
+              index={i}
+              fontSize={fontSize / scale}
+              isStacked
+            />
           ))}
       </div>
     </div>

@@ -5,7 +5,7 @@ import { useHoveredLink } from '../../state/hovered-link';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import type { Chart } from '../../../drawing/charts/chart';
-import { exemplarAt, followLabel, type Exemplar, type Exemplars } from '../../../drawing/charts/exemplars';
+import { exemplarAt, followHint, type Exemplar, type Exemplars } from '../../../drawing/charts/exemplars';
 import type { Box } from '../../../drawing/charts/labels';
 import { clampTo, rangeBetween, zoomBy } from '../../../drawing/charts/ranges';
 import { readoutAt, type Readout } from '../../../drawing/charts/readout';
@@ -138,7 +138,7 @@ export function Surface({ row, lab, chart, plot, range, exemplars, describedBy, 
           chartRef={surface}
           left={left}
           right={right}
-          action={pointed && followLabel(pointed)}
+          action={pointed && followHint(pointed)}
         />
       )}
     </div>

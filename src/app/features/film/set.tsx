@@ -53,7 +53,7 @@ export function FilmPage() {
         <span>{clock}</span>
       </div>
       <div className={styles.charts}>
-        {filmSpec && chartRow && <AllCharts row={chartRow} lab={filmSpec.lab} isLow={false} />}
+        {filmSpec && chartRow && <AllCharts row={chartRow} lab={filmSpec.lab} />}
       </div>
     </div>
   );
