@@ -16,6 +16,7 @@ test(
     await expect(throughput.locator('.recharts-area path')).toBeVisible();
 
     const cursor = throughput.getByRole('slider');
+    await expect(cursor).toHaveAccessibleDescription(/Error rate: 0 % before the fault at 18.5 s, .*now \d/);
     await cursor.press('Home');
     await expect(cursor).toHaveAttribute(
       'aria-valuetext',
@@ -34,11 +35,18 @@ test(
     );
 
     await page.getByRole('button', { name: 'More charts' }).click();
+    await expect(chart(page, 'in-flight')).toBeInViewport({ ratio: 0.99 });
     await node(page, 's1').click();
     await expect(page.getByRole('figure', { name: 's1 Latency' })).toBeAttached();
     expect(await barriers(page, '[aria-label="Charts"]')).toEqual([]);
     await page.getByRole('button', { name: 'Fewer charts' }).click();
     await expect(page.getByRole('figure')).toHaveCount(3);
+
+    // The colours of the series were chosen for the theme's background, whatever the system's is.
+    await page.emulateMedia({ forcedColors: 'active' });
+    await expect(cursor).toHaveCSS('forced-color-adjust', 'none');
+    await expect(cursor).toHaveCSS('background-color', /^rgb\(/);
+    await page.emulateMedia({ forcedColors: 'none' });
 
     const { x, y, width } = await placeOf(cursor);
     await page.mouse.move(x + width * 0.9, y + 30);

@@ -113,7 +113,7 @@ test('explore a pattern and its variants', MAIN, ({ page }) =>
       await clock(page).toBeGreaterThan(15);
       await goTo(page, 18);
     });
-    await expect(chart(page, 'throughput')).toContainText(/\D0\s%\s*errors/);
+    await expect(chart(page, 'throughput').locator('[data-numbers]')).toContainText(/\D0\s%\s*errors/);
     await step(8, click);
     const yours = page
       .getByRole('row', { name: /^Exponential backoff/ })
@@ -198,7 +198,7 @@ test('build and break a system', ({ page }) =>
       await expect(node(page, name)).toContainText('crashed');
       await goTo(page, 17);
     });
-    await expect(chart(page, 'throughput')).toContainText(/100\s%/);
+    await expect(chart(page, 'throughput').locator('[data-numbers]')).toContainText(/100\s%/);
     await step(6, click);
     await goTo(page, 23);
     await expect(sentence(page)).toContainText('The system has recovered');

@@ -1,6 +1,7 @@
 /** The rules of fit and finish that every lab keeps as it opens. */
 import type { Page } from '@playwright/test';
 import { expect } from '../support';
+import { chartFlaws } from './charts';
 import { typeFlaws, unevenTransport, wrappedLabels } from './shell';
 
 /** Returns what breaks the rule on a paused page, a line each. */
@@ -8,7 +9,7 @@ type Rule = (page: Page) => Promise<string[]>;
 
 const WINDOW = { width: 1366, height: 650 };
 
-const RULES: Rule[] = [wrappedLabels, unevenTransport, typeFlaws];
+const RULES: Rule[] = [chartFlaws, wrappedLabels, unevenTransport, typeFlaws];
 
 export async function expectFinish(page: Page): Promise<void> {
   const before = page.viewportSize() ?? WINDOW;

@@ -236,8 +236,8 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
   addNotes(chart, frame, plot, labels, style.fontSize);
   if (style.namesFaults) addFaultLabels(chart, frame, plot, labels, style.width);
   if (chart.emptyText !== undefined) addEmptyText(chart.emptyText, plot, lines, labels);
-  const marks = [...lines, ...(style.hasDiamond ? diamondBoxes(chart, frame, plot) : [])];
-  const swatches = labelSeries({ chart, range, plot, marks, labels });
+  const diamonds = style.hasDiamond ? diamondBoxes(chart, frame, plot) : [];
+  const swatches = labelSeries({ chart, range, plot, lines, diamonds, labels });
   const boxes = labels.placed.map((label) => labels.boxOf(label));
   const over = [...fade, ...swatches, ...lines.flatMap((line) => interrupted(line, boxes))];
   return { plot, under: under.filter(hasArea), over: over.filter(hasArea), labels: labels.placed };

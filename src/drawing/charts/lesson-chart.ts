@@ -172,6 +172,15 @@ function seriesOf(current: Curve, other: Curve | undefined, ink: Ink, isOnTop: b
   ];
 }
 
+/** A total that counts from the fault begins at zero just after it, also once that has scrolled out. */
+function trendPoints(
+  { plotted: { stat, per }, data: { sinceUs }, frame }: LessonInput,
+  { points }: Curve,
+): Point[] {
+  const startsAtFault = stat === 'count' && !per && sinceUs >= (frame.cause?.atUs ?? Infinity);
+  return startsAtFault ? [{ us: sinceUs + 1, value: 0 }, ...points.filter(({ us }) => us > sinceUs)] : points;
+}
+
 export function lessonChart(input: LessonInput): Chart {
   const { subject, plotted, data, frame, atUs } = input;
   const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
@@ -209,7 +218,7 @@ export function lessonChart(input: LessonInput): Chart {
           ? 'None so far'
           : 'None in this period',
     formatTop: format,
-    trends: [{ name, points: current.points, now: current.value, format }],
+    trends: [{ name, points: trendPoints(input, current), now: current.value, format }],
     table: {
       unit: '',
       columns: [current, ...(other ? [other] : [])].map(({ words, points }) => ({

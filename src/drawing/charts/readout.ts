@@ -105,12 +105,11 @@ function describeTrend({ name, points, now, format }: Trend, cause: NonNullable<
   const when = before
     ? `before the ${cause.isFault ? 'fault' : 'change'} at ${formatTime(cause.atUs)}`
     : `at ${formatTime(start.us)}`;
-  const isUnchanged = extremes.length === 0 && since.length > 0 && format(now) === format(start.value);
-  const parts = [
-    `${format(start.value)} ${when}`,
-    ...(isUnchanged ? ['unchanged since'] : extremes),
-    current,
-  ];
+  const last = since.at(-1);
+  const unchanged = (us: number): string =>
+    `unchanged ${format(now) === format(start.value) ? 'since' : `until ${formatTime(us)}`}`;
+  const course = extremes.length > 0 ? extremes : [last ? unchanged(last.us) : 'no value since'];
+  const parts = [`${format(start.value)} ${when}`, ...course, current];
   return `${name}: ${parts.join(', ')}.`;
 }
 

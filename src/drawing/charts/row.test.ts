@@ -47,6 +47,8 @@ function expectCalm({ first, more, frame }: Row): void {
     ).not.toMatch(/NaN|undefined|Infinity/);
     expect(subtitle, id).not.toBe('');
     expect(top, id).toBeGreaterThan(0);
+    if (isLesson)
+      for (const { words } of readings) expect(words.toLowerCase(), id).not.toContain(title.toLowerCase());
     if (!isLesson) {
       expect(series.length, id).toBeLessThanOrEqual(3);
       expect(series.length === 1 || series.every(({ label }) => label), id).toBe(true);
@@ -333,6 +335,19 @@ describe('the narration and the lesson chart after a fault', () => {
     expect(lesson.title).toBe('Requests failed');
     expect(text).toContain(`${lesson.readings[0].number} requests`);
   });
+});
+
+it('a total says "None so far", without a tick, until it has counted something', async () => {
+  const lab = (await loadLab('circuit-breaker')) ?? expect.fail();
+  const session = sessionOf(lab, { inputs: ['3s crash caller'] });
+  const textsAt = (sec: number): string[] => {
+    session.advance(sec * 1e6);
+    const { first, frame } = rowAt(session, lab, subjectOf(lab, null, null)).row;
+    const style = { ...SIZES[0], fontSize: 12, namesFaults: false, ground: 'panel' } as const;
+    return layoutChart(first[0], frame, style).labels.map(({ text }) => text);
+  };
+  expect(textsAt(2)).toEqual(['0 s', '4 s', 'None so far']);
+  expect(textsAt(9)).toEqual([expect.stringMatching(/^\d+$/), '0 s', 'now']);
 });
 
 describe('after a change of settings', () => {

@@ -9,13 +9,23 @@ export interface LabelSpace {
   chart: Chart;
   range: Range;
   plot: Box;
-  /** The lines of faults, and the diamond of an exemplar. */
-  marks: readonly Box[];
+  /** The vertical lines of faults. */
+  lines: readonly Box[];
+  /** The marks of exemplars. */
+  diamonds: readonly Box[];
   labels: Labels;
 }
 
 /** The sample of a series' colour, before its label in the legend. */
 export type Swatch = Box & { ink: Ink };
+
+interface Candidate {
+  label: Label;
+  box: Box;
+  /** The box, extended almost to the point that the label names. */
+  reach: Box;
+  cost: number;
+}
 
 const MAX_ANCHORS = 24;
 const GAP = 3;
@@ -50,8 +60,14 @@ function isClear(box: Box, obstacles: readonly Box[]): boolean {
   return !obstacles.some((other) => boxesOverlap(box, other));
 }
 
+function reaching(box: Box, x: number, y: number): Box {
+  const [left, right] = [Math.min(box.x, x), Math.max(box.x + box.width, x)];
+  const [top, bottom] = [Math.min(box.y, y + GAP), Math.max(box.y + box.height, y - GAP)];
+  return { x: left, y: top, width: right - left, height: bottom - top };
+}
+
 /** The positions above and below the anchors of a series, the best first. */
-function candidatesOf(space: LabelSpace, text: string, ink: Ink, anchors: readonly Point[]): Label[] {
+function candidatesOf(space: LabelSpace, text: string, ink: Ink, anchors: readonly Point[]): Candidate[] {
   const { range, plot, labels } = space;
   const { fontSize } = labels;
   const half = labels.widthOf(text) / 2;
@@ -83,23 +99,26 @@ function candidatesOf(space: LabelSpace, text: string, ink: Ink, anchors: readon
           Math.ceil(shift / 2) * COST.shifted +
           Number(box.y < plot.y && box.y + box.height > plot.y) * COST.onGridline +
           Number(isCrowded) * COST.crowded;
-        return { label, cost: i + cost };
+        return { label, box, reach: reaching(box, x, y), cost: i + cost };
       }),
     );
   });
-  return candidates.sort((a, b) => a.cost - b.cost).map(({ label }) => label);
+  return candidates.sort((a, b) => a.cost - b.cost);
 }
 
 /** Labels the series that have room beside their data, from `minY` down. Returns the others that need a label. */
 function placeBesideData(space: LabelSpace, obstacles: readonly Box[], minY: number): Series[] {
-  const { chart, range, labels } = space;
+  const { chart, range, lines, labels } = space;
   return chart.series.filter(({ label, ink }) => {
     if (!label?.anchors.some(({ us }) => us >= range.fromUs && us <= range.toUs)) return false;
-    const best = candidatesOf(space, label.text, ink, label.anchors).find((one) => {
-      const box = labels.boxOf(one);
-      return box.y >= minY && labels.isFree(box) && isClear(box, obstacles);
-    });
-    if (best) labels.put(best);
+    // Beyond a fault's line, or beyond another series, a label would seem to name something else.
+    const rivals = label.isOptional ? chart.series.filter((one) => one.label !== label) : [];
+    const between = [...lines, ...rivals.flatMap((one) => boxesOf(space, one))];
+    const best = candidatesOf(space, label.text, ink, label.anchors).find(
+      ({ box, reach }) =>
+        box.y >= minY && labels.isFree(box) && isClear(reach, between) && isClear(box, obstacles),
+    );
+    if (best) labels.put(best.label);
     return !best && !label.isOptional;
   });
 }
@@ -132,9 +151,9 @@ function legendOf(
 
 /** Adds the labels of the series to `space.labels`, and returns the swatches of the legend. */
 export function labelSeries(space: LabelSpace): Swatch[] {
-  const { chart, plot, marks, labels } = space;
+  const { chart, plot, lines, diamonds, labels } = space;
   if (!chart.series.some(({ label }) => label)) return [];
-  const obstacles = [...marks, ...chart.series.flatMap((one) => boxesOf(space, one))];
+  const obstacles = [...lines, ...diamonds, ...chart.series.flatMap((one) => boxesOf(space, one))];
   const placedCount = labels.placed.length;
   if (placeBesideData(space, obstacles, 0).length === 0) return [];
   // The legend needs the top row to itself.

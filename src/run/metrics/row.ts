@@ -5,6 +5,9 @@ import { US_PER_S } from '../../kernel/shared/time';
 import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums';
 import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/lab/signals';
 import type { ChartSpec } from '../../scenario/lab/chart-spec';
+import type { Session } from '../session';
+import { clipsOf } from '../shared/log';
+import { firstOverlappingUs } from '../shared/overlapping-faults';
 import { chartData, type ChartData } from './charts';
 import { effectData, type Effect } from './effect';
 import type { ReplayableRun } from './exact-count';
@@ -25,6 +28,8 @@ import {
   type SingleLatencies,
   type Span,
 } from './signals';
+
+type ChartedRun = ReplayableRun & Pick<Session, 'marks'>;
 
 export interface ChartRowRequest {
   range: Span;
@@ -60,7 +65,7 @@ export interface SignalData {
   previous?: Signals;
   /** The signals from the latest fault to the first window, if the fault came before that. */
   scrolledOut?: Signals;
-  /** The latest fault, or else the first other input. */
+  /** The first of the latest overlapping faults, or else the first other input. */
   fault?: ChartedFault;
   latencies: SingleLatencies | null;
   /** The names of the clients that are counted. Empty when all are. */
@@ -93,7 +98,7 @@ const BEFORE_FAULT_US = 3 * US_PER_S;
 const BASELINE_US = 10 * US_PER_S;
 
 export function chartRowData(
-  run: ReplayableRun,
+  run: ChartedRun,
   { range, grid, scope, lesson, effect, specs, node }: ChartRowRequest,
 ): ChartRowData {
   const signals = signalData(run, scope, grid, range);
@@ -118,7 +123,7 @@ export function chartRowData(
   };
 }
 
-function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: Span): SignalData {
+function signalData(run: ChartedRun, scope: SignalScope, grid: Grid, range: Span): SignalData {
   const { names, lookups, isServer, serverLatency } = signalSourcesOf(run.model, scope);
   const untilUs = Math.min(BASELINE_US, firstInputUs(run), run.playheadUs);
   const baseline = { fromUs: 0, toUs: Math.max(1, Math.floor(untilUs / US_PER_S)) * US_PER_S };
@@ -137,7 +142,7 @@ function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: S
 }
 
 function faultSignals(
-  run: ReplayableRun,
+  run: ChartedRun,
   scope: SignalScope,
   grid: Grid,
   shown: readonly Span[],
@@ -149,16 +154,19 @@ function faultSignals(
   // Some labs inject their fault with a setting or a node's action.
   const fault = begun.findLast(({ input: { action } }) => isFaultName(action)) ?? begun.at(0);
   if (!fault) return {};
-  const { atUs, input } = fault;
+  const faults = clipsOf(run.branch.inputs, run.marks).filter(
+    ({ input }) => !input.muted && isFaultName(input.action),
+  );
+  const atUs = firstOverlappingUs(faults, fault.atUs);
   const before = windowsOf(run, grid, { fromUs: Math.max(0, atUs - BEFORE_FAULT_US), toUs: atUs }).filter(
     (span) => span.toUs <= Math.min(atUs, toUs),
   );
   const since = atUs < toUs ? windowsOf(run, grid, { fromUs: atUs, toUs }, MAX_WINDOWS) : [];
-  const whole = atUs < toUs ? [{ fromUs: atUs - (atUs % US_PER_S), toUs }] : [];
+  const whole = fault.atUs < toUs ? [{ fromUs: fault.atUs - (fault.atUs % US_PER_S), toUs }] : [];
   return {
     fault: {
       atUs,
-      isFault: isFaultName(input.action),
+      isFault: isFaultName(fault.input.action),
       earlier: signalsIn(run, scope, [...before, ...since]),
     },
     scrolledOut: signalsIn(run, scope, whole).at(0),

@@ -1,8 +1,8 @@
 /** Finds the user's newest action, which is the subject of the narration. */
 import { isFaultName, isHealing, type Input } from '../../kernel/shared/input';
 import { isSentRequest } from '../../kernel/shared/sent-request';
-import { US_PER_S } from '../../kernel/shared/time';
 import { clipsOf, type Clip } from '../shared/log';
+import { firstOverlappingUs } from '../shared/overlapping-faults';
 import type { Session } from '../session';
 import { asDrawn, type DrawnInput } from './as-drawn';
 import { affectedNodes, inputsIn, mergeGroupFaults, type MergedFault } from './group-faults';
@@ -25,9 +25,6 @@ export interface RejectedAction {
   input: Input;
   reason: string;
 }
-
-/** A fault within this time of the end of another counts as overlapping, since the system has not settled yet. */
-const SETTLES_US = 2 * US_PER_S;
 
 /** The action that took effect or was healed last, and a rejected one or a sent request that came after it. */
 export function newestActions(
@@ -87,10 +84,7 @@ function newestIn(session: Session, clips: readonly Clip[], visibility: Visibili
   const input = healed.at(-1) ?? begun.input;
   return {
     input: asDrawn(session, visibility, input),
-    firstFaultUs: faults.reduceRight(
-      (us, clip) => ((clip.endsAtUs ?? Infinity) + SETTLES_US >= us ? Math.min(us, clip.input.atUs) : us),
-      input.atUs,
-    ),
+    firstFaultUs: firstOverlappingUs(faults, input.atUs),
     healedUs: isHealed ? endUs : null,
     alsoHealed: healed.slice(0, -1),
     alsoOpen: open.filter((one) => one !== input).map((one) => asDrawn(session, visibility, one)),
