@@ -29,7 +29,8 @@ import {
   type Span,
 } from './signals';
 
-type ChartedRun = ReplayableRun & Pick<Session, 'marks'>;
+/** A forecast has no marks. */
+type ChartedRun = ReplayableRun & Partial<Pick<Session, 'marks'>>;
 
 export interface ChartRowRequest {
   range: Span;
@@ -154,7 +155,7 @@ function faultSignals(
   // Some labs inject their fault with a setting or a node's action.
   const fault = begun.findLast(({ input: { action } }) => isFaultName(action)) ?? begun.at(0);
   if (!fault) return {};
-  const faults = clipsOf(run.branch.inputs, run.marks).filter(
+  const faults = clipsOf(run.branch.inputs, run.marks ?? []).filter(
     ({ input }) => !input.muted && isFaultName(input.action),
   );
   const atUs = firstOverlappingUs(faults, fault.atUs);
