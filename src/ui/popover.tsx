@@ -11,8 +11,8 @@ export interface PopoverProps {
   onOpen: (open: boolean) => void;
   /** The popover opens below its button, with these styles and without a heading. */
   below?: { className: string | undefined; align: 'start' | 'end' };
-  /** Where it opens if there is room, instead of above its button. */
-  side?: 'right' | 'bottom';
+  /** Where it opens if there is room, aligned with the start of its button instead of the end. */
+  side?: 'top' | 'bottom';
   children: ReactNode;
 }
 

@@ -2,11 +2,9 @@
 import { classes } from '../../ui/classes';
 import { ActionBar } from '../diagram/canvas/action-bar';
 import { ActionMenu } from '../diagram/canvas/action-menu';
-import { CanScale } from '../diagram/canvas/can-scale';
+import { IsWorkbench } from '../diagram/canvas/is-workbench';
 import { ChosenMessage } from '../diagram/canvas/letter';
-import { Legend } from '../diagram/canvas/legend';
-import { AggregationNotice } from '../diagram/canvas/aggregation-notice';
-import { RequestButtons } from '../diagram/request';
+import { DiagramFooter } from '../diagram/footer';
 import { LoadError } from '../state/loading/load-error';
 import { lazyComponent } from '../state/loading/lazy-component';
 import { useLab } from '../state/run/store';
@@ -47,7 +45,7 @@ export function ViewArea() {
         awaitsGuide && styles.awaitingGuide,
       )}
     >
-      <CanScale value>
+      <IsWorkbench value>
         <ViewLayout
           open={open}
           opening={opening}
@@ -56,10 +54,8 @@ export function ViewArea() {
           className={styles.group}
           caption={open.includes('twin') ? <RunCaption side="own" /> : undefined}
         />
-      </CanScale>
-      <RequestButtons />
-      <AggregationNotice />
-      <Legend />
+      </IsWorkbench>
+      <DiagramFooter hasAttribution={open.includes(TOPOLOGY)} />
       <ActionBar />
       <ActionMenu />
       <ChosenMessage />

@@ -11,7 +11,7 @@ import {
   type EdgeChange,
   type NodeChange,
 } from '@xyflow/react';
-import { useCallback, useEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
+import { use, useCallback, useEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Clip } from '../../../protocol/messages';
 import type { Opening } from '../../../scenario/lab/types';
@@ -29,7 +29,7 @@ import { selectElement, selectSpot } from './anchor';
 import { isLinkBetween } from './previewed-target';
 import { Backdrop } from './backdrop';
 import { useBlameOnHover } from './blamed';
-import type { Box, Point, Size } from '../../../drawing/geometry';
+import type { Point, Size } from '../../../drawing/geometry';
 import { isFromPointer, linkOf, nearestMessage, menuPosition, toLocalPoint, selectionAt } from './hit';
 import { NextMessage } from './letter';
 import type { DiagramOverlayProps } from './letter/props';
@@ -41,15 +41,14 @@ import { nodeOfCard } from '../../state/run/nodes';
 import { openActionMenu } from './open-menu';
 import { Faults } from './faults';
 import { useOverlay } from './overlay';
-import { DiagramScaleButtons } from './scale-buttons';
+import { IsWorkbench } from './is-workbench';
 import { pickCablesByCards, sceneOf, type Scene, type Cable } from '../../../drawing/diagram/scene';
 import { Scroller } from './scroller';
 import { SideContext, useSide, type Side } from './side';
 import { standInRoleOf } from '../../../scenario/cards/stands-for';
 import { useSize } from '../../../ui/use-size';
 import { useLongPress } from './use-long-press';
-import { boxesOf, NARROW_WIDTH, overflowOf, useDiagram } from './use-diagram';
-import { useScalePlaces } from './use-scale-places';
+import { boxesOf, overflowOf, useDiagram } from './use-diagram';
 
 const nodeTypes = { card: NodeCard };
 const edgeTypes = { link: LinkEdgeView };
@@ -87,7 +86,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   const areaSize = useSize(area);
   const size = useMemo(() => areaSize && fitArea(areaSize), [areaSize]);
   const options = useLayoutOptions(cards, opens);
-  const { diagram: laidOut, dragged, drag, drop, layOutWithout } = useDiagram(labId, size, options);
+  const { diagram: laidOut, dragged, drag, drop } = useDiagram(labId, size, options);
   const diagram = useOverlay(({ instead }) => (instead?.of === laidOut ? instead.picture : laidOut));
   const boxes = useMemo(() => boxesOf(diagram), [diagram]);
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
@@ -123,8 +122,11 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
     if (found) void selectMessage(found, at);
     return found !== null;
   };
-  const scalePlaces = useScalePlaces(diagram, layOutWithout, !isWide && (size?.width ?? 0) < NARROW_WIDTH);
-  usePlacedReport(onPlaced, diagram, scalePlaces, size);
+  useEffect(() => {
+ if (size) onPlaced?.(diagram, size);
+ }, [onPlaced, diagram, size]);
+  // The workbench has the attribution in its footer.
+  const hideAttribution = use(IsWorkbench);
   const menus = useMenus(diagram, messageAt, paused);
   const overflow = isWide ? overflowOf(diagram, size) : null;
   const canvas = (
@@ -152,6 +154,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           onPaneClick={(event) => {
             if (!onClick(event)) select(null);
           }}
+          proOptions={{ hideAttribution }}
           minZoom={0.5}
           maxZoom={3}
           nodesConnectable={false}
@@ -178,7 +181,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           }}
         >
           <Backdrop diagram={diagram} />
-          {isCurrentRun && <DiagramScaleButtons places={scalePlaces} />}
         </ReactFlow>
       </div>
       {isCurrentRun && (
@@ -195,19 +197,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       {canvas}
     </Scroller>
   );
-}
-
-/** Reports the diagram with the height that it needs, which includes buttons below its cards. */
-function usePlacedReport(
-  onPlaced: CanvasProps['onPlaced'],
-  diagram: Diagram,
-  buttons: readonly Box[],
-  size: Size | null,
-): void {
-  const height = Math.max(diagram.height, ...buttons.map((box) => box.y + box.height));
-  useEffect(() => {
-    if (size) onPlaced?.({ ...diagram, height }, size);
-  }, [onPlaced, diagram, height, size]);
 }
 
 /** `NextMessage` under pan and zoom. It avoids the headings. */

@@ -19,7 +19,7 @@ import { loadPositions, savePositions } from './stored-positions';
 import { useAbsentIds } from './side';
 
 /** Below this width the layout runs top to bottom, as on a phone. */
-export const NARROW_WIDTH = 560;
+const NARROW_WIDTH = 560;
 const NARROW_HEIGHT = 320;
 /** From this width on, two columns beside a view stay columns: as rows they would be higher than a slide. */
 const TWO_COLUMNS_WIDTH = 440;
@@ -60,18 +60,17 @@ export function useDiagram(
   const [positions, setPositions] = useState({ labId: '', byNode: loadPositions('') });
   const [dragged, setDragged] = useState<({ id: string } & Point) | null>(null);
   if (positions.labId !== labId) setPositions({ labId, byNode: loadPositions(labId) });
-  const nodesWithout = useCallback(
-    (ids: readonly string[]): DiagramNode[] =>
+  const nodes = useMemo(
+    (): DiagramNode[] =>
       diagramNodes(lab, opened?.nodes ?? [], {
         cards,
         opening,
         opened: openedCards,
-        absent: ids,
+        absent: absent.split(' '),
         moved: positions.byNode,
       }),
-    [lab, opened, positions, cards, opening, openedCards],
+    [lab, opened, positions, cards, opening, openedCards, absent],
   );
-  const nodes = useMemo(() => nodesWithout(absent.split(' ')), [nodesWithout, absent]);
   const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
   // A collapsed group expands while one of its nodes or links is selected, unless its card already draws its members.
   const expandedGroups = useLab(
@@ -84,25 +83,14 @@ export function useDiagram(
       );
     }),
   );
-  const layOutWithout = useCallback(
-    (ids: readonly string[]): Diagram => {
-      if (!opened || !size || size.width === 0) return EMPTY_DIAGRAM;
-      const layOut = (groups: readonly string[]): Diagram =>
-        layOutDiagram(
-          lab,
-          nodesWithout(ids),
-          opened.links,
-          layoutSpaceFor(size, opening, lane),
-          opening,
-          groups,
-        );
-      const expanded = layOut(expandedGroups);
-      // Where the members do not fit, the group stays one card. The action bar has a menu of them.
-      return expanded.pans && expandedGroups.length > 0 ? layOut([]) : expanded;
-    },
-    [lab, nodesWithout, opened, size, lane, opening, expandedGroups],
-  );
-  const diagram = useMemo(() => layOutWithout(absent.split(' ')), [layOutWithout, absent]);
+  const diagram = useMemo((): Diagram => {
+    if (!opened || !size || size.width === 0) return EMPTY_DIAGRAM;
+    const layOut = (groups: readonly string[]): Diagram =>
+      layOutDiagram(lab, nodes, opened.links, layoutSpaceFor(size, opening, lane), opening, groups);
+    const expanded = layOut(expandedGroups);
+    // Where the members do not fit, the group stays one card. The action bar has a menu of them.
+    return expanded.pans && expandedGroups.length > 0 ? layOut([]) : expanded;
+  }, [lab, nodes, opened, size, lane, opening, expandedGroups]);
   /** A drop only changes the card's order among its neighbours. The layout is then computed again. */
   const drop = useCallback(
     (id: string, point: Point) => {
@@ -115,7 +103,7 @@ export function useDiagram(
     },
     [labId, nodes, diagram],
   );
-  return { diagram, dragged, drag: setDragged, drop, layOutWithout };
+  return { diagram, dragged, drag: setDragged, drop };
 }
 
 /** The card of each visible node. The members of a collapsed group share one. */

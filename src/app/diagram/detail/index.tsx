@@ -17,7 +17,6 @@ import { playsFast } from '../../state/run/plays-fast';
 import { useLab } from '../../state/run/store';
 import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
-import { cardMarks } from './card-marks';
 import { Drawing } from './drawing';
 import { requestAt } from './hit';
 import { ArrowTargets, NodeTargets } from './targets';
@@ -76,9 +75,6 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
       )}
       {isRunning && <PaintedMarks marks={marks} width={card.width} height={card.height} />}
       <svg
-        ref={(drawing) => {
-          if (drawing) cardMarks.set(drawing, marks);
-        }}
         className={styles.drawing}
         width={card.width}
         height={card.height}

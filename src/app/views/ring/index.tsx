@@ -7,7 +7,6 @@ import { nearestMessage, menuPosition, toLocalPoint } from '../../diagram/canvas
 import { NextMessage } from '../../diagram/canvas/letter';
 import { selectMessage } from '../../diagram/canvas/letter/select-message';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
-import { ViewScaleButtons } from '../../diagram/canvas/scale-buttons';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { useSize } from '../../../ui/use-size';
 import { currentLessonStep, isHealthy } from '../../state/lesson/store';
@@ -135,7 +134,6 @@ function Ring({ snapshots }: { snapshots: readonly NodeSnapshot<Membership>[] })
         )}
       </div>
       <p className="visually-hidden">{describeLeaders(members, epoch, leader)}</p>
-      <ViewScaleButtons member={members.at(0)?.id} />
       {layout && <RingTools stage={layout} />}
     </section>
   );

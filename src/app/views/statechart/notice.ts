@@ -2,7 +2,7 @@
 import { use } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { MachineView } from '../../../protocol/messages';
-import { CanScale } from '../../diagram/canvas/can-scale';
+import { IsWorkbench } from '../../diagram/canvas/is-workbench';
 import { knobValue, useLab } from '../../state/run/store';
 
 export interface MachineNotice {
@@ -30,7 +30,7 @@ export function useMachineNotice(node: string | null, isMissing: boolean): Machi
 /** The lab's hint, until its state is reached. Slides and embeds lack the controls that it names. */
 export function useMachineHint(live: MachineView | null): string | null {
   const hint = useLab(({ lab }) => lab?.stateMachine?.hint);
-  const isWorkbench = use(CanScale);
+  const isWorkbench = use(IsWorkbench);
   if (!hint || !live || !isWorkbench) return null;
   return live.mode === hint.state || (live.others?.[hint.state] ?? 0) > 0 ? null : hint.text;
 }

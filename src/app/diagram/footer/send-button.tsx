@@ -1,43 +1,30 @@
-/** One *Send a request* button for each card of clients. */
+/** The button *Send a request*. It sends at once, or opens the chooser if there is a choice. */
+import { Send } from 'lucide-react';
 import { useRef, useState, type ReactNode } from 'react';
 import type { RequestChoices } from '../../../kernel/shared/sent-request';
-import { useMedia } from '../../../ui/use-media';
+import { disarmTool } from '../../state/actions/fault-tool';
 import { initialChoices, requestActionOf } from '../../state/actions/request-clients';
 import { repeatRequest } from '../../state/actions/requests';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
-import { WIDE_SCREEN } from '../../state/sheet';
-import styles from './buttons.module.css';
-import { useButtonPlaces, type ButtonPlace } from './use-places';
 
 const TITLE = 'Send a request';
-const Chooser = lazyComponent('The choices', async () => (await import('./chooser')).Chooser);
-
-export function Buttons({ clients, isHidden }: { clients: readonly string[]; isHidden: boolean }): ReactNode {
-  const layer = useRef<HTMLDivElement>(null);
-  const places = useButtonPlaces(layer, clients);
-  return (
-    <div ref={layer} className={styles.layer} data-request-buttons>
-      {!isHidden &&
-        places.map((place) => <SendButton key={place.clients[0]} {...place} isOnly={places.length === 1} />)}
-    </div>
-  );
-}
+const Chooser = lazyComponent('The choices', async () => (await import('../request/chooser')).Chooser);
 
 function hasChoices(clients: readonly string[], choices: RequestChoices | undefined): boolean {
   const counts = [clients.length, choices?.operations.length, choices?.keys?.count, choices?.servers.length];
   return counts.some((count = 0) => count > 1);
 }
 
-function SendButton({ clients, box, isOnly }: ButtonPlace & { isOnly: boolean }): ReactNode {
+export function SendButton({ clients }: { clients: readonly string[] }): ReactNode {
   const [first = ''] = clients;
   const [isOpen, setOpen] = useState(false);
   const hasPopover = useLab((state) => isOpen || hasChoices(clients, initialChoices(state, first)));
   const wasPlaying = useRef(false);
-  const isWide = useMedia(WIDE_SCREEN);
   const press = async (): Promise<void> => {
+    disarmTool();
     select(null);
     const details = await controller.request('inspect', { node: first });
     if (!hasChoices(clients, requestActionOf(details)?.choices)) {
@@ -63,16 +50,13 @@ function SendButton({ clients, box, isOnly }: ButtonPlace & { isOnly: boolean })
         if (opens) void press();
         else close(false);
       }}
-      side={isWide ? 'right' : 'bottom'}
+      side="top"
       button={
         <button
           type="button"
-          className={styles.button}
-          style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
-          aria-label={isOnly ? undefined : `${TITLE} from ${clients.join(', ')}`}
           {...(!hasPopover && { 'aria-haspopup': undefined, 'aria-expanded': undefined })}
-          data-send-request
         >
+<Send size={14} aria-hidden="true" />
           {TITLE}
         </button>
       }

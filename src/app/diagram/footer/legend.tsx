@@ -4,6 +4,7 @@ import { standInRoleOf } from '../../../scenario/cards/stands-for';
 import { MessageMark, type MarkName } from '../../../ui/message-mark';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { useLab } from '../../state/run/store';
+import footerStyles from './footer.module.css';
 import styles from './legend.module.css';
 
 const MESSAGES: readonly (readonly [MarkName, string])[] = [
@@ -24,9 +25,7 @@ export function Legend() {
       title="Legend"
       below={{ className: styles.legend, align: 'end' }}
       button={
-        <button type="button" className={styles.trigger}>
-          <span>Legend</span>
-        </button>
+<button type="button" className={footerStyles.legendButton}>Legend</button>
       }
     >
       {MESSAGES.map(([mark, text]) => (

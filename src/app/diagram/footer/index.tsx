@@ -1,0 +1,43 @@
+/** The row under the diagram: its controls at the left, and its explanations at the right. */
+import type { ReactNode } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { requestClients } from '../../state/actions/request-clients';
+import { scalableGroups } from '../../state/actions/scaling';
+import { useLab } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
+import styles from './footer.module.css';
+import { Legend } from './legend';
+import { ScaleButtons } from './scale-buttons';
+import { SendButton } from './send-button';
+
+const NOTICES = {
+  single: '',
+  bundle: 'Messages are bundled',
+  flow: 'Links show message rates',
+} as const;
+
+/** @param hasAttribution a diagram on screen is drawn with React Flow */
+export function DiagramFooter({ hasAttribution }: { hasAttribution: boolean }): ReactNode {
+  const labId = useLab((state) => state.labId);
+  const clients = useLab(useShallow((state) => requestClients(state)));
+  const groups = useLab(useShallow(scalableGroups));
+  const canFollow = useWhy(({ canReplay }) => canReplay);
+  const detail = useLab((state) => (state.life === 'running' ? state.detail : 'single'));
+  return (
+    <div className={styles.footer} data-diagram-footer>
+      {canFollow && clients.length > 0 && <SendButton key={labId} clients={clients} />}
+      {groups.map((group) => (
+        <ScaleButtons key={group} group={group} />
+      ))}
+      <p className={styles.notice}>
+        <span>{NOTICES[detail]}</span>
+      </p>
+      <Legend />
+      {hasAttribution && (
+        <a className={styles.attribution} href="https://reactflow.dev" target="_blank" rel="noreferrer">
+          React Flow
+        </a>
+      )}
+    </div>
+  );
+}
