@@ -1,6 +1,7 @@
-/** *Send a request* on the clients' cards, and *Write here* on servers. */
+/** *Send a request* in the diagram's footer, and *Write here* on servers. */
 import type { Locator, Page } from '@playwright/test';
-import { LAPTOP, outOfReach } from './lab-layout';
+import { footerFlaws } from './finish/footer';
+import { LAPTOP } from './lab-layout';
 import { barriers, expect, openLab, test, testedLabs } from './support';
 
 /** Their clients cannot send a single request. */
@@ -14,12 +15,12 @@ const WITHOUT_BUTTON = [
   'sync-vs-async',
 ];
 
-const sendButtons = (page: Page): Locator =>
-  page.getByRole('main').getByRole('button', { name: /^Send a request/ });
+const sendButton = (page: Page): Locator =>
+  page.getByRole('region', { name: 'Controls and legend' }).getByRole('button', { name: 'Send a request' });
 
 test('a key that is not cached misses, and hits when it is sent again', async ({ page }) => {
   await openLab(page, 'cache-patterns');
-  await sendButtons(page).press('Enter');
+  await sendButton(page).press('Enter');
   const chooser = page.getByRole('dialog', { name: 'Send a request' });
   await chooser.getByRole('textbox').fill('boats');
   await page.keyboard.press('Enter');
@@ -35,7 +36,7 @@ test('a key that is not cached misses, and hits when it is sent again', async ({
   const result = page.getByRole('button', { name: /result$/ });
   await result.click();
   await expect(page.getByRole('button', { name: /miss$/ })).toBeVisible();
-  await sendButtons(page).click();
+  await sendButton(page).click();
   await expect(chosen).toHaveText(`${key} cached`);
   await chooser.getByRole('button', { name: 'Send' }).click();
   await result.click();
@@ -60,7 +61,7 @@ for (const id of testedLabs) {
     await openLab(page, id);
     await page.keyboard.press('k');
     await expect(page.getByRole('main').locator('[data-loading]')).toHaveCount(0);
-    await expect(sendButtons(page).first()).toBeVisible({ visible: hasButton });
-    await expect.poll(() => outOfReach(sendButtons(page))).toEqual([]);
+    await expect(sendButton(page)).toBeVisible({ visible: hasButton });
+    await expect.poll(() => footerFlaws(page)).toEqual([]);
   });
 }

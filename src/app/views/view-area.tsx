@@ -55,10 +55,16 @@ export function ViewArea() {
           caption={open.includes('twin') ? <RunCaption side="own" /> : undefined}
         />
       </IsWorkbench>
-      <DiagramFooter hasAttribution={open.includes(TOPOLOGY)} />
       <ActionBar />
       <ActionMenu />
       <ChosenMessage />
     </main>
   );
+}
+
+/** The row under the views. */
+export function ViewFooter() {
+  const hasFailed = useLab((state) => Boolean(state.missing));
+  const { open } = useShownViews();
+  return !hasFailed && <DiagramFooter hasAttribution={open.includes(TOPOLOGY)} />;
 }

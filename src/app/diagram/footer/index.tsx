@@ -24,7 +24,7 @@ export function DiagramFooter({ hasAttribution }: { hasAttribution: boolean }): 
   const canFollow = useWhy(({ canReplay }) => canReplay);
   const detail = useLab((state) => (state.life === 'running' ? state.detail : 'single'));
   return (
-    <div className={styles.footer} data-diagram-footer>
+    <section className={styles.footer} aria-label="Controls and legend">
       {canFollow && clients.length > 0 && <SendButton key={labId} clients={clients} />}
       {groups.map((group) => (
         <ScaleButtons key={group} group={group} />
@@ -38,6 +38,6 @@ export function DiagramFooter({ hasAttribution }: { hasAttribution: boolean }): 
           React Flow
         </a>
       )}
-    </div>
+    </section>
   );
 }

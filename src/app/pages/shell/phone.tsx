@@ -9,7 +9,7 @@ import { Transport } from '../../features/timeline/transport';
 import { CompareTab } from '../../features/variants/lazy-compare';
 import { useCompareTab } from '../../state/compare-tab';
 import { InvariantBadge } from '../../views/invariant-badge';
-import { ViewArea } from '../../views/view-area';
+import { ViewArea, ViewFooter } from '../../views/view-area';
 import { ReplaySlot } from '../../features/why/replay-slot';
 import { MainSettings } from '../../features/panels/lazy-panels';
 import { ChartsBelow } from './charts';
@@ -78,6 +78,7 @@ function PhoneRun({ line, banner }: { line?: ReactNode; banner?: ReactNode }) {
         <div ref={diagram} className={styles.diagram}>
           <ViewArea />
         </div>
+<div className={styles.footer}><ViewFooter /></div>
         <div className={styles.settings}>
           {isFreePlay && openSheet !== 'charts' && (
             <>

@@ -5,8 +5,9 @@ import { Transport } from '../../features/timeline/transport';
 import { ReplaySlot } from '../../features/why/replay-slot';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { ErrorGuard } from '../../state/loading/guard';
+import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
-import { ViewArea } from '../../views/view-area';
+import { ViewArea, ViewFooter } from '../../views/view-area';
 import { MachineSlot } from './machine-slot';
 import { NarrationSlot } from './narration-slot';
 import { RunBanners } from './run-banners';
@@ -27,6 +28,8 @@ export function RunColumn({ line, banner, charts }: RunColumnProps): ReactNode {
   const isGuided = useGuide(isGuideLeading);
   const isReplaying = useWhy(({ replay }) => replay !== null && !replay.result);
   const hasTallCard = hasGuide || isReplaying || line !== undefined;
+  const isStepping = useLab(({ step }) => step !== null);
+  const hasStepsRow = !hasGuide && !isStepping && line === undefined;
   const diagram = useRef<HTMLDivElement>(null);
   return (
     <div className={styles.runColumn}>
@@ -38,6 +41,7 @@ export function RunColumn({ line, banner, charts }: RunColumnProps): ReactNode {
         </ErrorGuard>
         <MachineSlot area={diagram} />
       </div>
+<div className={classes(styles.footer, hasStepsRow && styles.besideSteps)}><ViewFooter /></div>
       <div className={styles.below}>
         <div className={styles.narration}>
           <NarrationSlot verdict={line} />
