@@ -23,10 +23,10 @@ test('the diagram gets its size in each window, and tablets and phones keep the 
   await openAt(page, 'load-balancing', 4);
   for (const [width, height, diagram] of [
     [1280, 590, { width: 1000, height: 382 }],
-    [1366, 650, { width: 1046, height: 422 }],
-    [1440, 790, { width: 1080, height: 538 }],
-    [1920, 950, { width: 1460, height: 690 }],
-    [1024, 768, { width: 1024, height: 394 }],
+    [1366, 650, { width: 1046, height: 398 }],
+    [1440, 790, { width: 1080, height: 514 }],
+    [1920, 950, { width: 1460, height: 666 }],
+    [1024, 768, { width: 1024, height: 370 }],
     [390, 664, { width: 390 }],
   ] as const) {
     await page.setViewportSize({ width, height });

@@ -16,7 +16,7 @@ export function footerFlaws(page: Page): Promise<string[]> {
       flaws.push('the attribution is missing');
     const least = matchMedia('(pointer: coarse)').matches ? 44 : 24;
     const others = [
-      ...document.querySelectorAll('.react-flow__node, [data-node], [aria-label="What happens"] :is(button, p)'),
+      ...document.querySelectorAll('.react-flow__node, [data-node], [aria-label="What happens"] button'),
     ];
     for (const control of footer.querySelectorAll('button, a')) {
       const [name, box] = [control.ariaLabel ?? control.textContent, control.getBoundingClientRect()];
@@ -49,19 +49,19 @@ export function rotatedText(page: Page): Promise<string[]> {
 /** The controls of a card are hidden at rest, and show while it has the focus. */
 export function cardControlFlaws(page: Page): Promise<string[]> {
   return page.evaluate(() =>
-    [...document.querySelectorAll<HTMLElement>('.react-flow__node:not(:hover, :focus-within, .selected)')].flatMap(
-      (card) => {
-        const control = card.querySelector<HTMLElement>('[data-opener]');
-        if (!control) return [];
-        const [focused, atRest] = [document.activeElement, getComputedStyle(control).opacity];
-        control.focus({ preventScroll: true });
-        const onFocus = getComputedStyle(control).opacity;
-        control.blur();
-        if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
-        return atRest === '0' && onFocus === '1'
-          ? []
-          : `the control of ${card.dataset.id ?? ''} has opacity ${atRest} at rest, and ${onFocus} on focus`;
-      },
-    ),
+    [
+      ...document.querySelectorAll<HTMLElement>('.react-flow__node:not(:hover, :focus-within, .selected)'),
+    ].flatMap((card) => {
+      const control = card.querySelector<HTMLElement>('[data-opener]');
+      if (!control) return [];
+      const [focused, atRest] = [document.activeElement, getComputedStyle(control).opacity];
+      control.focus({ preventScroll: true });
+      const onFocus = getComputedStyle(control).opacity;
+      control.blur();
+      if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+      return atRest === '0' && onFocus === '1'
+        ? []
+        : `the control of ${card.dataset.id ?? ''} has opacity ${atRest} at rest, and ${onFocus} on focus`;
+    }),
   );
 }

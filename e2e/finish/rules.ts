@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect } from '../support';
 import { chartFlaws } from './charts';
+import { cardControlFlaws, footerFlaws, rotatedText } from './footer';
 import { typeFlaws, unevenTransport, wrappedLabels } from './shell';
 
 /** Returns what breaks the rule on a paused page, a line each. */
@@ -9,7 +10,15 @@ type Rule = (page: Page) => Promise<string[]>;
 
 const WINDOW = { width: 1366, height: 650 };
 
-const RULES: Rule[] = [chartFlaws, wrappedLabels, unevenTransport, typeFlaws];
+const RULES: Rule[] = [
+  footerFlaws,
+  rotatedText,
+  cardControlFlaws,
+  chartFlaws,
+  wrappedLabels,
+  unevenTransport,
+  typeFlaws,
+];
 
 export async function expectFinish(page: Page): Promise<void> {
   const before = page.viewportSize() ?? WINDOW;

@@ -5,6 +5,7 @@ import { clipLabelFlaws, crampedNarration, unevenTransport, wrappedLabels } from
 import { pictureFlaws } from '../lab-layout';
 import { spoiltWords } from '../spoilt-words';
 import { disagreements, scopeOf, type Scope } from './figures';
+import { partitionLineFlaws } from './partition-line';
 import { linesOnScreen, paintedWords, signalTexts, type Line } from './screen';
 
 /** What the program calls things, and what it prints for a missing value. */
@@ -60,13 +61,14 @@ export async function watchScreen(page: Page, id: string): Promise<Check> {
   });
   page.on('pageerror', (error) => errors.push(error.message));
   return async (clicked) => {
-    const [bar, lines, painted, texts, picture, cards, ...shell] = await Promise.all([
+    const [bar, lines, painted, texts, picture, cards, ...collisions] = await Promise.all([
       page.evaluate(flawsBeside, clicked ?? null),
       page.evaluate(linesOnScreen),
       page.evaluate(paintedWords),
       page.evaluate(signalTexts),
       pictureFlaws(page, true),
       spoiltWords(page),
+      page.evaluate(partitionLineFlaws),
       clipLabelFlaws(page),
       crampedNarration(page),
       unevenTransport(page),
@@ -77,7 +79,7 @@ export async function watchScreen(page: Page, id: string): Promise<Check> {
       ...spoiltLines(lines),
       ...picture.map((flaw) => `diagram: ${flaw}`),
       ...cards.map((flaw) => `spoilt on the card ${flaw}`),
-      ...shell.flat(),
+      ...collisions.flat(),
       ...disagreements(texts, scope),
       ...rawIdentifiers([...prose(lines), ...painted.map((text) => ({ text, where: 'a canvas' }))]),
       ...errors.map((error) => `console: ${error}`),

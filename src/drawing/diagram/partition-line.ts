@@ -1,5 +1,13 @@
 /** Computes the line that separates the two sides of a network partition in the diagram. Pure. */
-import type { Box, Point } from '../geometry';
+import { boxesOverlap, curvePoint, type Box, type Curve, type Point } from '../geometry';
+import { cheapest, containsBox, containsPoint, inflateBox } from '../layout/boxes';
+
+export interface Line {
+  x1: number;
+  y1: number;
+  x2: number;
+  y2: number;
+}
 
 export function middleOf(box: Box): Point {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -58,10 +66,7 @@ function boundsOf(side: readonly Box[]): { x: number; y: number; width: number; 
 /**
  * A line between two groups, in the middle of the widest gap between them.
  */
-function separatingLine(
-  a: readonly Point[],
-  b: readonly Point[],
-): { x1: number; y1: number; x2: number; y2: number } {
+function separatingLine(a: readonly Point[], b: readonly Point[]): Line {
   const mean = (points: readonly Point[]): Point => ({
     x: points.reduce((sum, point) => sum + point.x, 0) / points.length,
     y: points.reduce((sum, point) => sum + point.y, 0) / points.length,
@@ -81,4 +86,67 @@ function separatingLine(
   const reach = gapAt(bestAngle) > MIN_GAP ? HALF_LINE_LENGTH : 0;
   const [dx, dy] = [-uy * reach, ux * reach];
   return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };
+}
+
+function pointOnLine({ x1, y1, x2, y2 }: Line, share: number): Point {
+  return { x: x1 + share * (x2 - x1), y: y1 + share * (y2 - y1) };
+}
+
+/** The shares of a line at which it enters and leaves a box; null if it misses the box. */
+function crossing({ x1, y1, x2, y2 }: Line, box: Box): [number, number] | null {
+  const within = (start: number, change: number, low: number, size: number): number[] => {
+    if (change === 0) return start > low && start < low + size ? [0, 1] : [1, 0];
+    return [(low - start) / change, (low + size - start) / change].sort((a, b) => a - b);
+  };
+  const [fromX = 0, toX = 0] = within(x1, x2 - x1, box.x, box.width);
+  const [fromY = 0, toY = 0] = within(y1, y2 - y1, box.y, box.height);
+  const [from, to] = [Math.max(0, fromX, fromY), Math.min(1, toX, toY)];
+  return from < to ? [from, to] : null;
+}
+
+/** A shorter piece of the line would look like a stray dot. */
+const MIN_SEGMENT = 6;
+
+/** The pieces of a line that lie outside all the obstacles. */
+export function segmentsBetween(line: Line, obstacles: readonly Box[]): Line[] {
+  const length = Math.hypot(line.x2 - line.x1, line.y2 - line.y1);
+  const gaps = obstacles.map((box) => crossing(line, box)).filter((gap) => gap !== null);
+  const segments: Line[] = [];
+  let start = 0;
+  for (const [from, to] of [...gaps.sort((a, b) => a[0] - b[0]), [1, 1] as const]) {
+    if ((from - start) * length >= MIN_SEGMENT) {
+      const [a, b] = [pointOnLine(line, start), pointOnLine(line, from)];
+      segments.push({ x1: a.x, y1: a.y, x2: b.x, y2: b.y });
+    }
+    start = Math.max(start, to);
+  }
+  return segments;
+}
+
+const LABEL = { width: 132, height: 26 };
+/** Half the width of a message's label on a link. */
+const LINK_CLEARANCE = 36;
+const SHARES = Array.from({ length: 81 }, (_, i) => i / 80);
+
+/**
+ * The place of the line's label: in the area, on no obstacle and no link, and as far from links as their own labels need.
+ * @returns null if there is no such place
+ */
+export function placePartitionLabel(
+  line: Line,
+  area: Box,
+  obstacles: readonly Box[],
+  links: readonly Curve[],
+): Box | null {
+  const linkPoints = links.flatMap((curve) => SHARES.map((share) => curvePoint(curve, share)));
+  const candidates = SHARES.flatMap((share) => {
+    const { x, y } = pointOnLine(line, share);
+    const box = { x: x - LABEL.width / 2, y: y - LABEL.height / 2, ...LABEL };
+    if (!containsBox(area, box) || obstacles.some((one) => boxesOverlap(one, box))) return [];
+    const surroundings = inflateBox(box, LINK_CLEARANCE);
+    const near = linkPoints.filter((point) => containsPoint(surroundings, point));
+    if (near.some((point) => containsPoint(box, point))) return [];
+    return { box, cost: near.length + Math.abs(share - 0.5) };
+  });
+  return cheapest(candidates)?.box ?? null;
 }

@@ -123,8 +123,8 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
     return found !== null;
   };
   useEffect(() => {
- if (size) onPlaced?.(diagram, size);
- }, [onPlaced, diagram, size]);
+    if (size) onPlaced?.(diagram, size);
+  }, [onPlaced, diagram, size]);
   // The workbench has the attribution in its footer.
   const hideAttribution = use(IsWorkbench);
   const menus = useMenus(diagram, messageAt, paused);
@@ -186,7 +186,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       {isCurrentRun && (
         <>
           {diagram === laidOut && <TransformedNextMessage scene={scene} boxes={boxes} diagram={diagram} />}
-          <Faults placed={laidOut} boxes={boxes} />
+          <Faults placed={laidOut} boxes={boxes} scene={scene} />
         </>
       )}
       <OpenedWires diagram={diagram} scene={scene} opened={options.opened} />

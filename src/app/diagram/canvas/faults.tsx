@@ -1,4 +1,8 @@
 /** Chooses the layer that draws faults over the diagram. */
+import { useStore } from '@xyflow/react';
+import { useMemo, type ReactNode } from 'react';
+import type { Scene } from '../../../drawing/diagram/scene';
+import { useWireTexts } from '../detail/wire-texts';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import type { Diagram } from '../../../drawing/layout/types';
 import { useLab } from '../../state/run/store';
@@ -13,8 +17,21 @@ const SketchLayer = lazyComponent(
   },
 );
 
+interface FaultsProps {
+  placed: Diagram;
+  boxes: ReadonlyMap<string, Box>;
+  scene: Scene;
+}
+
 /** A run with user code gets the sketch layer, which also explains failures. Other runs show only partitions. */
-export function Faults({ boxes, placed }: { placed: Diagram; boxes: ReadonlyMap<string, Box> }) {
+export function Faults(props: FaultsProps): ReactNode {
   const hasCode = useLab(({ lab }) => lab?.scenario.programs !== undefined);
-  return hasCode ? <SketchLayer placed={placed} /> : <PartitionLines boxes={boxes} />;
+  return hasCode ? <SketchLayer placed={props.placed} /> : <Partitions {...props} />;
+}
+
+function Partitions({ placed, ...props }: FaultsProps): ReactNode {
+  const transform = useStore((store) => store.transform);
+  const texts = useWireTexts(({ boxes }) => boxes);
+  const obstacles = useMemo(() => [...(placed.headings ?? []), ...texts], [placed, texts]);
+  return <PartitionLines {...props} obstacles={obstacles} area={placed} transform={transform} />;
 }

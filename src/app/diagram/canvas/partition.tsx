@@ -1,99 +1,139 @@
 /** Network partitions on the canvas: the user sees both sides, and heals the partition with a click. */
-import { useStore } from '@xyflow/react';
-import { controller } from '../../state/run/controller';
+import { useMemo, type ReactNode } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { activeClips } from '../../../drawing/diagram/active-clips';
+import {
+  partitionLineOf,
+  placePartitionLabel,
+  segmentsBetween,
+  type Line,
+} from '../../../drawing/diagram/partition-line';
+import type { Scene } from '../../../drawing/diagram/scene';
+import type { Box, Size } from '../../../drawing/geometry';
+import { classes } from '../../../ui/classes';
+import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { usePreviewedTarget } from './previewed-target';
 import styles from './canvas.module.css';
-import { boxesOverlap, type Box } from '../../../drawing/geometry';
-import { partitionLineOf } from '../../../drawing/diagram/partition-line';
+import { usePreviewedTarget } from './previewed-target';
 
-const LABEL: Box = { x: -66, y: -13, width: 132, height: 26 };
-/** Along the line. On a ring, the label takes the first that covers no node. */
-const LABEL_PLACES = [0.5, 0.55, 0.45, 0.6, 0.4, 0.65, 0.35, 0.7, 0.3];
-
-/** Shows the active partitions, and previews that of a suggested action as a dotted line. A click heals one. */
-export function PartitionLines({ boxes, isNamed }: Omit<PartitionLineProps, 'target'>) {
-  const transform = useStore((store) => store.transform);
-  const clips = useLab((state) => state.clips);
-  const position = useLab((state) => state.position);
-  const activePartitions = activeClips({ clips, position }).filter(
-    ({ input }) => input.action === 'partition',
-  );
-  const previewedTarget = usePreviewedTarget(({ target }) => target ?? '');
-  const preview = partitionLineOf(previewedTarget, boxes);
-  const [x, y, zoom] = transform;
-  return (
-    <svg
-      width="100%"
-      height="100%"
-      style={{ position: 'absolute', inset: 0, zIndex: 2, pointerEvents: 'none' }}
-    >
-      <g transform={`translate(${x} ${y}) scale(${zoom})`}>
-        {preview && <line className={styles.partitionPreview} {...preview.line} />}
-        {activePartitions.map(({ input }) => (
-          <PartitionLine key={input.id} target={input.target} boxes={boxes} isNamed={isNamed} />
-        ))}
-      </g>
-    </svg>
-  );
-}
-
-interface PartitionLineProps {
-  target: string;
+interface PartitionProps {
+  /** The nodes that the line separates. */
   boxes: ReadonlyMap<string, Box>;
+  /** Whatever else the line and its label keep off. */
+  obstacles: readonly Box[];
+  scene: Scene;
+  area: Size;
+  /** The pan and zoom. */
+  transform?: readonly [x: number, y: number, zoom: number];
   /** Label the line whatever its direction, and omit the tint. */
   isNamed?: boolean;
 }
 
-function PartitionLine({ target, boxes, isNamed }: PartitionLineProps) {
-  const geometry = partitionLineOf(target, boxes);
-  if (!geometry) return null;
-  const { line, tinted, isHorizontal } = geometry;
-  const cardCutouts = [...boxes.values()].map(
-    ({ x, y, width, height }) => `M${[x, y].join()}h${[width, 'v', height, 'h', -width].join('')}z`,
+/** The sides of each active partition, as in `a,b|c`. */
+export function usePartitions(): string[] {
+  return useLab(
+    useShallow((state) =>
+      activeClips(state).flatMap(({ input }) => (input.action === 'partition' ? input.target : [])),
+    ),
   );
-  const betweenCards = {
-    clipPath: `path(evenodd, 'M-9999,-9999H9999V9999H-9999z${cardCutouts.join('')}') view-box`,
-  };
-  const label = (isHorizontal || isNamed ? LABEL_PLACES : [])
-    .map((share) => ({ x: line.x1 + share * (line.x2 - line.x1), y: line.y1 + share * (line.y2 - line.y1) }))
-    .find(
-      ({ x, y }) =>
-        !isNamed ||
-        ![...boxes.values()].some((box) => boxesOverlap(box, { ...LABEL, x: x + LABEL.x, y: y + LABEL.y })),
-    );
+}
+
+/**
+ * Shows the active partitions, and previews that of a suggested action as a dotted line. A click heals one.
+ * The parent must be a stacking context: the line lies behind all its other content.
+ */
+export function PartitionLines(props: PartitionProps): ReactNode {
+  const { boxes, obstacles, transform } = props;
+  const targets = usePartitions();
+  const previewedTarget = usePreviewedTarget(({ target }) => target ?? '');
+  const preview = partitionLineOf(previewedTarget, boxes);
+  return (
+    <>
+      {preview && (
+        <Layer transform={transform} isBehind>
+          <path
+            className={styles.partitionPreview}
+            d={pathOf(segmentsBetween(preview.line, [...boxes.values(), ...obstacles]))}
+          />
+        </Layer>
+      )}
+      {[...new Set(targets)].map((target) => (
+        <PartitionLine key={target} target={target} {...props} />
+      ))}
+    </>
+  );
+}
+
+function pathOf(segments: readonly Line[]): string {
+  return segments.map(({ x1, y1, x2, y2 }) => `M${[x1, y1].join()}L${[x2, y2].join()}`).join('');
+}
+
+interface LayerProps extends Pick<PartitionProps, 'transform'> {
+  isBehind?: boolean;
+  children: ReactNode;
+}
+
+function Layer({ transform: [x, y, zoom] = [0, 0, 1], isBehind, children }: LayerProps): ReactNode {
+  return (
+    <svg className={classes(styles.layer, isBehind ? styles.behind : styles.inFront)}>
+      <g transform={`translate(${x} ${y}) scale(${zoom})`}>{children}</g>
+    </svg>
+  );
+}
+
+function PartitionLine({ target, ...props }: PartitionProps & { target: string }): ReactNode {
+  const { boxes, obstacles, scene, area, transform, isNamed } = props;
+  const drawn = useMemo(() => {
+    const geometry = partitionLineOf(target, boxes);
+    if (!geometry) return null;
+    const { line, tinted, isHorizontal } = geometry;
+    const taken = [...boxes.values(), ...obstacles];
+    const links = scene.cables.flatMap(({ curves }) => curves);
+    const room = { x: 0, y: 0, width: area.width, height: area.height };
+    const label = isHorizontal || isNamed ? placePartitionLabel(line, room, taken, links) : null;
+    return { path: pathOf(segmentsBetween(line, taken)), tinted: isNamed ? [] : tinted, label };
+  }, [target, boxes, obstacles, scene, area, isNamed]);
+  if (!drawn) return null;
+  const { path, tinted, label } = drawn;
   const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
   return (
     <>
-      {(isNamed ? [] : tinted).map((box, index) => (
-        <rect
-          key={index}
-          {...box}
-          rx={Math.abs(box.width - box.height) < 1 ? box.width / 2 : 8}
-          fill="var(--youbg)"
-          opacity="0.6"
+      <Layer transform={transform} isBehind>
+        <path className={styles.partitionLine} d={path} data-partition-line />
+      </Layer>
+      <Layer transform={transform}>
+        {tinted.map((box, index) => (
+          <rect
+            key={index}
+            {...box}
+            rx={Math.abs(box.width - box.height) < 1 ? box.width / 2 : 8}
+            fill="var(--youbg)"
+            opacity="0.6"
+          />
+        ))}
+        {label && (
+          <g className={styles.partitionName}>
+            <rect {...label} rx="13" />
+            <text x={label.x + label.width / 2} y={label.y + 17.5}>
+              network partition
+            </text>
+          </g>
+        )}
+        <path
+          className={styles.partitionHit}
+          d={path}
+          role="button"
+          tabIndex={0}
+          aria-label={`Heal the partition ${target}`}
+          onClick={(event) => {
+            event.stopPropagation();
+            heal();
+          }}
+          onKeyDown={(event) => {
+            if (event.key === 'Enter') heal();
+          }}
         />
-      ))}
-      <line className={styles.partitionLine} {...line} style={betweenCards} />
-      {label && (
-        <g className={styles.partitionName} transform={`translate(${label.x} ${label.y})`}>
-          <rect {...LABEL} rx="13" />
-          <text y="4.5">network partition</text>
-        </g>
-      )}
-      <line
-        className={styles.partitionHit}
-        {...line}
-        style={betweenCards}
-        role="button"
-        tabIndex={0}
-        aria-label={`Heal the partition ${target}`}
-        onClick={heal}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter') heal();
-        }}
-      />
+      </Layer>
     </>
   );
 }

@@ -1,6 +1,6 @@
 /** Renders the detail view of expanded node cards, and the sampled messages on their links. */
 import { ViewportPortal } from '@xyflow/react';
-import { memo, useEffect, type CSSProperties, type MouseEvent } from 'react';
+import { memo, useEffect, useLayoutEffect, type CSSProperties, type MouseEvent } from 'react';
 import type { Glyph, DetailsRequest, DetailsView } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
@@ -11,7 +11,10 @@ import { replacedLinks, describeArrow } from '../../../drawing/widgets/arrows';
 import type { Scene } from '../../../drawing/diagram/scene';
 import type { Size } from '../../../drawing/geometry';
 import { drawAge, drawDetail, drawPhone, headY, describeDetail } from '../../../drawing/widgets/card';
-import type { Mark } from '../../../drawing/widgets/marks';
+import { flattenMarks, type Mark } from '../../../drawing/widgets/marks';
+import { boxOf } from '../../../drawing/widgets/text';
+import { inflateBox } from '../../../drawing/layout/boxes';
+import { usePartitions } from '../canvas/partition';
 import { drawWires } from '../../../drawing/widgets/wires';
 import { playsFast } from '../../state/run/plays-fast';
 import { useLab } from '../../state/run/store';
@@ -23,6 +26,7 @@ import { ArrowTargets, NodeTargets } from './targets';
 import { glideMs } from './glide';
 import { PaintedMarks } from './painted';
 import { useDetailsFeed, useDetails } from './feed';
+import { setWireTexts } from './wire-texts';
 import styles from './detail.module.css';
 
 export interface OpenedCardProps extends Size {
@@ -132,6 +136,7 @@ export function Wires({ cards, scene, diagram }: WiresProps) {
       replaceLinks([]);
     };
   }, [replaced]);
+  const isPartitioned = usePartitions().length > 0;
   if (!links || isFlow) return null;
   // The next-message card is on the links too, and needs the space.
   const visibleWires = wires.filter(({ isOnIt }) => !(isOnIt && hasNextMessage));
@@ -148,6 +153,7 @@ export function Wires({ cards, scene, diagram }: WiresProps) {
         <Drawing marks={marks} />
         <ArrowTargets marks={marks} cards={diagram.cards} cables={scene.cables} />
       </svg>
+      {isPartitioned && <TextReport marks={marks} />}
       {tracedArrows.length > 0 && (
         <ol className="visually-hidden" aria-label="Messages of the traced example">
           {tracedArrows.map((arrow, i) => (
@@ -157,4 +163,18 @@ export function Wires({ cards, scene, diagram }: WiresProps) {
       )}
     </ViewportPortal>
   );
+}
+
+const TEXT_MARGIN = 3;
+
+function TextReport({ marks }: { marks: readonly Mark[] }): null {
+  useLayoutEffect(() => {
+    setWireTexts(
+      flattenMarks(marks).flatMap((mark) => (mark.is === 'text' ? inflateBox(boxOf(mark), TEXT_MARGIN) : [])),
+    );
+    return () => {
+      setWireTexts([]);
+    };
+  }, [marks]);
+  return null;
 }

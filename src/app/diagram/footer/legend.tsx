@@ -25,7 +25,9 @@ export function Legend() {
       title="Legend"
       below={{ className: styles.legend, align: 'end' }}
       button={
-<button type="button" className={footerStyles.legendButton}>Legend</button>
+        <button type="button" className={footerStyles.legendButton}>
+          Legend
+        </button>
       }
     >
       {MESSAGES.map(([mark, text]) => (

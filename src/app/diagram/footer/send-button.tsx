@@ -56,7 +56,7 @@ export function SendButton({ clients }: { clients: readonly string[] }): ReactNo
           type="button"
           {...(!hasPopover && { 'aria-haspopup': undefined, 'aria-expanded': undefined })}
         >
-<Send size={14} aria-hidden="true" />
+          <Send size={14} aria-hidden="true" />
           {TITLE}
         </button>
       }

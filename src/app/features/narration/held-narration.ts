@@ -8,7 +8,7 @@ import { useLab } from '../../state/run/store';
 import { runNarration } from '../variants/narration';
 import { holdNarration, type HeldNarration } from './hold';
 
-/** How often to check whether a delayed narration can be shown. */
+/** How often to check whether a delayed narration can be shown. Only a playing run delays one. */
 const RECHECK_MS = 250;
 
 const WITHHELD = [
@@ -41,6 +41,7 @@ function isSame(a: Narration | null, b: Narration | null): boolean {
  * @returns a function that stops this
  */
 export function followNarration(): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const update = (): void => {
     const state = useLab.getState();
     const { life } = state;
@@ -54,11 +55,13 @@ export function followNarration(): () => void {
     // An equal narration keeps its identity, so that nothing renders again.
     const narration = held && isSame(held.narration, next.narration) ? held.narration : next.narration;
     useHeldNarration.setState({ held: { ...next, narration }, current });
+    clearTimeout(timer);
+    if (life === 'running') timer = setTimeout(update, RECHECK_MS);
   };
   update();
-  const timer = setInterval(update, RECHECK_MS);
   const unsubscribeLab = useLab.subscribe((state, before) => {
     if (
+      state.life !== 'running' ||
       state.narration !== before.narration ||
       state.life !== before.life ||
       currentLessonStep(state) !== currentLessonStep(before)
@@ -67,8 +70,10 @@ export function followNarration(): () => void {
     else if (state.position !== before.position && currentLessonStep(state)) update();
   });
   const unsubscribeLesson = useLesson.subscribe(update);
+  const unsubscribeCause = useCause.subscribe(update);
   return () => {
-    clearInterval(timer);
+    clearTimeout(timer);
+    unsubscribeCause();
     unsubscribeLab();
     unsubscribeLesson();
   };

@@ -4,7 +4,7 @@ import { createLog } from '../../../run/shared/log';
 import type { Moment, WrittenMoment } from '../../../scenario/formats/links/moment';
 import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { OWN_LAB } from '../../../scenario/system/types';
-import { currentLessonStep, isHealthy } from '../../state/lesson/store';
+import { currentLessonStep, isHealthy, useLesson } from '../../state/lesson/store';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { resumePointOf } from '../../state/run/run-position';
@@ -90,7 +90,10 @@ export function autosaveNow(): Promise<void> {
  * @returns a function that stops it
  */
 export function startAutosave(): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const save = (): void => {
+    clearTimeout(timer);
+    timer = undefined;
     enqueueSave(snapshotRun(useLab.getState(), controller.frames.latest));
   };
   const onPageHide = (): void => {
@@ -99,7 +102,11 @@ export function startAutosave(): () => void {
   const onVisibilityChange = (): void => {
     if (document.visibilityState === 'hidden') onPageHide();
   };
-  const timer = setInterval(save, AUTOSAVE_MS);
+  const saveSoon = (): void => {
+    timer ??= setTimeout(save, AUTOSAVE_MS);
+  };
+  saveSoon();
+  const subscriptions = [useLab, useShare, useGuide, useLesson].map((store) => store.subscribe(saveSoon));
   const unsubscribe = useLab.subscribe((state, before) => {
     // Saves the previous run when another one replaces it.
     if (state.spec !== before.spec) enqueueSave(snapshotRun(before, null));
@@ -108,8 +115,8 @@ export function startAutosave(): () => void {
   document.addEventListener('visibilitychange', onVisibilityChange);
   return () => {
     unsubscribe();
+    for (const end of subscriptions) end();
     save();
-    clearInterval(timer);
     window.removeEventListener('pagehide', onPageHide);
     document.removeEventListener('visibilitychange', onVisibilityChange);
   };

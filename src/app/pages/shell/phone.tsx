@@ -78,7 +78,9 @@ function PhoneRun({ line, banner }: { line?: ReactNode; banner?: ReactNode }) {
         <div ref={diagram} className={styles.diagram}>
           <ViewArea />
         </div>
-<div className={styles.footer}><ViewFooter /></div>
+        <div className={styles.footer}>
+          <ViewFooter />
+        </div>
         <div className={styles.settings}>
           {isFreePlay && openSheet !== 'charts' && (
             <>

@@ -41,7 +41,9 @@ export function RunColumn({ line, banner, charts }: RunColumnProps): ReactNode {
         </ErrorGuard>
         <MachineSlot area={diagram} />
       </div>
-<div className={classes(styles.footer, hasStepsRow && styles.besideSteps)}><ViewFooter /></div>
+      <div className={classes(styles.footer, hasStepsRow && styles.besideSteps)}>
+        <ViewFooter />
+      </div>
       <div className={styles.below}>
         <div className={styles.narration}>
           <NarrationSlot verdict={line} />

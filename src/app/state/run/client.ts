@@ -87,7 +87,7 @@ export class WorkerClient {
   private readonly worker = startWorker();
   private readonly events: ClientEvents;
   private readonly pending = new Map<number, PendingRequest>();
-  private readonly healthTimer: ReturnType<typeof setInterval>;
+  private healthTimer: ReturnType<typeof setInterval> | undefined;
   private requestCount = 0;
   private tickSinceMs = 0;
   private tickedRun: RunId = 0;
@@ -99,9 +99,7 @@ export class WorkerClient {
 
   constructor(events: ClientEvents) {
     this.events = events;
-    this.healthTimer = setInterval(() => {
-      this.checkHealth();
-    }, CHECK_EVERY_MS);
+    this.watchHealth();
     if (!this.worker) return;
     this.worker.onmessage = (event: MessageEvent<FromWorker>) => {
       this.receive(event.data);
@@ -161,11 +159,13 @@ export class WorkerClient {
   }
 
   private post(message: ToWorker): void {
+    this.watchHealth();
     this.worker?.postMessage(message);
   }
 
   private receive(message: FromWorker): void {
     this.lastMessageMs = performance.now();
+    this.watchHealth();
     // A worker that starts a second time has lost its runs, and would reject every request.
     if (message.type === 'ready' && this.loaded) this.fail('The browser started the simulator twice.');
     else if (message.type === 'ready') {
@@ -195,6 +195,7 @@ export class WorkerClient {
     loadForPrograms().then(
       (parts) => {
         (this.watchdog ??= new parts.Watchdog()).onHeartbeat(isRunning);
+        this.watchHealth();
       },
       () => {
         this.fail(NOT_LOADED);
@@ -206,6 +207,19 @@ export class WorkerClient {
     if (loading === (this.loadingSinceMs !== null)) return;
     this.loadingSinceMs = loading ? performance.now() : null;
     this.events.onLoading?.(loading);
+  }
+
+  /** Checks the worker's health regularly, until it has nothing left to do. */
+  private watchHealth(): void {
+    if (this.healthTimer !== undefined || this.problem !== null) return;
+    this.checkedAtMs = performance.now();
+    this.healthTimer = setInterval(() => {
+      this.checkHealth();
+      const isLoading = !this.loaded || this.loadingSinceMs !== null;
+      if (isLoading || this.settledRequests === null || this.watchdog?.isRunning) return;
+      clearInterval(this.healthTimer);
+      this.healthTimer = undefined;
+    }, CHECK_EVERY_MS);
   }
 
   /**

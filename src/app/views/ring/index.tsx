@@ -129,12 +129,12 @@ function Ring({ snapshots }: { snapshots: readonly NodeSnapshot<Membership>[] })
             {clients.length > 0 && (
               <Clients ids={clients} box={layout.card} hasLeader={hasLeader} apart={layout.apart} />
             )}
+            <RingTools stage={layout} scene={drawing.scene} />
             <NextMessage scene={drawing.scene} boxes={layout.boxes} avoid={avoid} />
           </>
         )}
       </div>
       <p className="visually-hidden">{describeLeaders(members, epoch, leader)}</p>
-      {layout && <RingTools stage={layout} />}
     </section>
   );
 }
