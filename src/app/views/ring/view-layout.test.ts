@@ -11,7 +11,7 @@ const COUNTS = [3, 4, 5, 6, 7, 8, 9];
 /** Beside the logs at 1920×950, 1366×650 and 1280×590, on a phone, on the stage, and alone. */
 const ROOMS = [
   [650, 526],
-  [464, 430],
+  [464, 398],
   [445, 382],
   [343, 340],
   [1216, 460],
