@@ -1,5 +1,6 @@
 /** A speaker collects slides from three labs, edits them, and finds all of it again in another browser. */
 import { readFileSync } from 'node:fs';
+import { deflateRawSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { barriers, clock, drop, expect, goTo, isAlive, openAt, press, test, workbench } from './support';
 
@@ -17,6 +18,69 @@ async function download(page: Page, name: string): Promise<string> {
   await button(page, name).click();
   return readFileSync(await (await saving).path(), 'utf8');
 }
+
+test('a slide keeps its followed request and its bar, and only a proposed caption follows the moment', async ({
+  page,
+}) => {
+  const dialog = page.getByRole('dialog');
+  const [path, label] = [
+    page.getByRole('figure', { name: 'Critical path' }),
+    page.locator('[data-replay]').getByText(/^request #/),
+  ];
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openAt(page, 'load-balancing', 4, [2e6, 'crash', 's1']);
+  for (const own of [null, 'My own words']) {
+    await press(page, 't');
+    if (own !== null) await dialog.getByLabel('Caption').fill(own);
+    await button(dialog, 'Done').click();
+  }
+  await page
+    .getByRole('button', { name: /^Follow slowest/ })
+    .first()
+    .click();
+  await page.getByRole('list', { name: 'Hops' }).getByRole('button').nth(1).click();
+  const sentence = page.getByRole('region', { name: 'Followed request' }).locator('p');
+  await expect(sentence).toContainText(/lb picks s\d/);
+  const [sums, request] = [(await path.textContent()) ?? '', await label.innerText()];
+  await press(page, 't');
+  await button(dialog, 'All slides and the link').click();
+  const captionOf = (number: number): Locator => slide(page, number).getByLabel('Caption');
+  const proposed = await captionOf(1).inputValue();
+  const replace = async (number: number, says: string): Promise<void> => {
+    await button(slide(page, number), 'Replace with the moment on screen').click();
+    await expect(dialog).toContainText(`Slide ${number} has the moment on screen now, ${says}.`);
+  };
+  await replace(2, 'and keeps its texts');
+  await expect(captionOf(2)).toHaveValue('My own words');
+  await replace(1, 'with a new caption');
+  await expect(captionOf(1)).toHaveValue(/lb picks s\d/);
+  await button(dialog, 'Undo').click();
+  await expect(captionOf(1)).toHaveValue(proposed);
+
+  const file = JSON.parse(await download(page, 'Save as a file')) as { slides: unknown[] };
+  const packed = deflateRawSync(JSON.stringify({ ...file, slides: file.slides.slice(2) })).toString(
+    'base64url',
+  );
+  const expectRequest = async (): Promise<void> => {
+    await expect(path).toHaveText(sums);
+    await expect(path).toBeInViewport({ ratio: 1 });
+    await expect(label).toHaveText(request);
+  };
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await button(slide(page, 3), 'Present from here').click();
+  await expect(page.getByRole('img', { name: 'Slide 3 of 3' })).toHaveAttribute('data-phase', 'standing');
+  await expectRequest();
+  await page.keyboard.press('PageUp');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('My own words');
+  await page.keyboard.press('PageUp');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(proposed);
+  await expect(path.or(label)).toHaveCount(0);
+  for (const mode of ['', '/embed']) {
+    await page.goto('about:blank');
+    await page.goto(`/#/talk${mode}/g/2.${packed}.e`);
+    await expectRequest();
+  }
+});
 
 test('a talk from three labs is edited, saved with all work, and restored', async ({
   page,

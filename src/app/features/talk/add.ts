@@ -23,13 +23,17 @@ function sentenceOnScreen(): string {
 }
 
 /** The slide of the moment on screen, with a proposed caption. */
-async function captionedSlideHere(): Promise<Checked<RunSlide>> {
+export async function captionedSlideHere(): Promise<Checked<RunSlide>> {
   const slide = await slideHere();
   if (!slide) return { ok: false, problem: 'The run is not open yet.' };
   if (!slide.ok) return slide;
   return {
     ok: true,
-    value: { ...slide.value, caption: slide.value.caption || fitCaption(sentenceOnScreen()) },
+    value: {
+      ...slide.value,
+      caption: slide.value.caption || fitCaption(sentenceOnScreen()),
+      autoCaption: true,
+    },
   };
 }
 

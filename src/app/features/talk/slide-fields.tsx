@@ -30,7 +30,10 @@ export function SlideFields({ talk, kept: { id, slide }, index, onResult }: Slid
       value={value}
       maxLength={TALK_LIMITS[name]}
       onChange={(text) => {
-        change({ [name]: name === 'notes' ? text : text.replace(/\s*\n\s*/g, ' ') });
+        change({
+          [name]: name === 'notes' ? text : text.replace(/\s*\n\s*/g, ' '),
+          ...(name === 'caption' && { autoCaption: undefined }),
+        });
       }}
     />
   );

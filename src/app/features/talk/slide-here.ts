@@ -21,7 +21,7 @@ import { isToolOpen, useSheet } from '../../state/sheet';
 import { isCodeShown } from '../../state/stage';
 import { usePrefs } from '../../state/storage/prefs';
 import { COMPARISON_VIEWS } from '../../state/view-choice';
-import { goToCaption, setPlaying, usePlayer } from '../../state/why/player';
+import { goToCaption, setPlaying, showsCriticalPath, usePlayer } from '../../state/why/player';
 import { useWhy } from '../../state/why/store';
 import { withKeyNames } from '../../../drawing/text/key-names';
 import { captureMoment } from '../share/take';
@@ -64,6 +64,13 @@ function stopAtHop(): string {
   return fitCaption(withKeyNames(hop.says, useLab.getState().lab?.names?.keys).replace(/[{}]/g, ''));
 }
 
+/** The critical path on screen, if its request has not ended yet. That of an ended one follows from the slide's run. */
+function earlyCriticalPath(): RunSlide['criticalPath'] {
+  const [result, player] = [useWhy.getState().replay?.result, usePlayer.getState()];
+  if (!result || player.index >= result.caption || !showsCriticalPath(result, player)) return undefined;
+  return result.parts.length <= TALK_LIMITS.pathParts ? result.parts : undefined;
+}
+
 /** It has no revision, since a matrix is always that of today's lab. */
 function matrixSlideOf(moment: Moment, { comparison }: Plan): RunSlide {
   const slide = { lab: moment.lab, compare: true, caption: questionOf(comparison.lesson) };
@@ -82,7 +89,7 @@ export async function slideHere(retry = (): void => undefined): Promise<Checked<
   const [picture, opened, panel] = [currentPicture(), openedCards(null), currentPanel()];
   const guided = useGuide.getState();
   const stop = guided.phase === 'standing' && !guided.act ? guided.guide?.stops[guided.index] : undefined;
-  const hopSentence = stopAtHop();
+  const [hopSentence, criticalPath] = [stopAtHop(), earlyCriticalPath()];
   const moment = await captureMoment(retry);
   if (!moment?.ok) return moment;
   if (moment.value.program) return { ok: false, problem: 'An exercise cannot be a slide.' };
@@ -112,6 +119,7 @@ export async function slideHere(retry = (): void => undefined): Promise<Checked<
       look,
       ...(views.length > 0 && opened.length > 0 && { opened }),
       ...(panel && { panel }),
+      ...(criticalPath && { criticalPath }),
       ...(useCause.getState().openIn === slide.lab && { withholdsCause: true }),
     },
   };

@@ -2,9 +2,10 @@
 import { ArrowDown, ArrowUp, GripVertical, Trash2 } from 'lucide-react';
 import { useRef, useState, type DragEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { isRunSlide, type TalkSlide } from '../../../scenario/formats/talks/talk';
+import { isRunSlide, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { Button, IconButton } from '../../../ui/button';
-import { slideHere } from './slide-here';
+import { captionedSlideHere } from './add';
+import { withOwnTexts } from './caption';
 import { openSlide } from './open-slide';
 import { presentFrom } from './share-talk';
 import { faultsOf } from './slide-facts';
@@ -137,11 +138,6 @@ function OrderButtons({ talk, edits, kept, index, editAndFocus }: OrderButtonsPr
   );
 }
 
-/** One slide's moment with the texts of another. */
-function withTextsOf(moment: TalkSlide, texts: TalkSlide): TalkSlide {
-  return isRunSlide(texts) ? { ...moment, caption: texts.caption, notes: texts.notes } : moment;
-}
-
 function MomentButtons({
   talk,
   edits,
@@ -149,12 +145,12 @@ function MomentButtons({
   index,
   isInLab,
 }: RowProps & { isInLab: boolean }) {
-  const setMoment = (moment: TalkSlide) => changeSlide(talk.id, id, (stored) => withTextsOf(moment, stored));
+  const setMoment = (moment: RunSlide) => changeSlide(talk.id, id, (stored) => withOwnTexts(moment, stored));
   const replace = async (): Promise<void> => {
-    const here = await slideHere();
-    if (!here || !isRunSlide(slide)) return;
+    const here = await captionedSlideHere();
+    if (!isRunSlide(slide)) return;
     const { playsOn = true } = slide;
-    const says = `Slide ${index + 1} has the moment on screen now, and keeps its texts.`;
+    const says = `Slide ${index + 1} has the moment on screen now, ${slide.autoCaption ? 'with a new caption' : 'and keeps its texts'}.`;
     edits.offerUndo(here.ok ? setMoment({ ...here.value, playsOn }) : here.problem, says, () =>
       setMoment(slide),
     );

@@ -9,6 +9,7 @@ import { useGuide, type AtStop } from '../../state/guide';
 import { VerdictLine } from '../../features/guide/verdict-line';
 import { followNarration, useHeldNarration } from '../../features/narration/held-narration';
 import { textOf } from '../../features/narration/hold';
+import { FollowedRequest } from '../../features/talk/followed-request';
 import { useLab } from '../../state/run/store';
 import styles from './embed.module.css';
 
@@ -31,13 +32,16 @@ export function EmbedText({ isLocked, narratesSteps }: { isLocked: boolean; narr
   if (isOutageGuide && stop)
     return <Story guide={guide} index={index} stop={stop} form="embed" isLocked={isLocked} />;
   return (
-    <div className={styles.textPanel}>
-      {guide && stop?.caption.trim() ? (
-        <SlideText guide={guide} index={index} stop={stop} isLocked={isLocked} />
-      ) : (
-        <h1>{stepSentence ?? sentence ?? invitation ?? title ?? 'Loading…'}</h1>
-      )}
-    </div>
+    <>
+      <div className={styles.textPanel}>
+        {guide && stop?.caption.trim() ? (
+          <SlideText guide={guide} index={index} stop={stop} isLocked={isLocked} />
+        ) : (
+          <h1>{stepSentence ?? sentence ?? invitation ?? title ?? 'Loading…'}</h1>
+        )}
+      </div>
+      <FollowedRequest />
+    </>
   );
 }
 

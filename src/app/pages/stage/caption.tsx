@@ -14,7 +14,7 @@ import { useHeldNarration } from '../../features/narration/held-narration';
 import { textOf } from '../../features/narration/hold';
 import { withKeyNames } from '../../../drawing/text/key-names';
 import { useLab } from '../../state/run/store';
-import { FollowedRequest } from './followed-request';
+import { FollowedRequest } from '../../features/talk/followed-request';
 import { secondPartHeading, secondPartTitle } from './script';
 import styles from './stage.module.css';
 import { beginSecondPart } from './talk';

@@ -4,6 +4,7 @@ import { preloadMessageCards } from '../../diagram/canvas/letter/parts';
 import { MainValues, NodeDetail } from '../../diagram/canvas/parts';
 import { Plot } from '../../charts/live/lazy-plot';
 import { OpenedDetail, Wires } from '../../diagram/detail/parts';
+import { ReplayOverlay } from '../../diagram/replay/parts';
 import { loadRenderers } from '../../../drawing/widgets/renderers';
 import { LiveCode } from '../../features/code/lazy-live-code';
 import { loadMenus } from '../../state/loading/menu-code';
@@ -16,6 +17,7 @@ export function preloadStage(): Promise<unknown> {
     preloadMessageCards(),
     OpenedDetail.preload(),
     Wires.preload(),
+    ReplayOverlay.preload(),
     loadRenderers('all'),
     MainValues.preload(),
     NodeDetail.preload(),

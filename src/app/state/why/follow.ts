@@ -8,6 +8,7 @@ import { notify, select, useLab, type LabState } from '../run/store';
 import {
   beginReplay,
   cancelReturnToOrigin,
+  captionAt,
   endReplay,
   goToCaption,
   pauseForReplay,
@@ -45,8 +46,7 @@ function loadReplay(of: FollowQuery): Promise<Replay | null> {
 
 /** Shows the last caption up to a position, without moving the run. */
 function showAt(replay: Replay, { us, events }: Position): void {
-  const index = replay.captions.findLastIndex(({ event = 0 }) => event <= events);
-  placePlayhead(Math.max(0, index), us);
+  placePlayhead(captionAt(replay, events), us);
   storeReplay(replay);
 }
 

@@ -3,7 +3,7 @@
  * the position from which the user started it.
  */
 import { create } from 'zustand';
-import type { Position, Replay, ReplayQuery, WhyQuery } from '../../../protocol/messages';
+import type { Position, Replay, ReplayQuery, RequestResult, WhyQuery } from '../../../protocol/messages';
 import { numberAt } from '../../../drawing/text/lesson-narration';
 import { isReportRunOnScreen } from '../resilience/on-screen';
 import { useReportRun } from '../resilience/report-run';
@@ -239,6 +239,19 @@ function watchRun(state: LabState, before: LabState): void {
     const origin = endReplay();
     if (origin) void controller.seek(origin.position.us);
   }
+}
+
+/** The last caption that is true after this many events. */
+export function captionAt({ captions }: Replay, events: number): number {
+  return Math.max(
+    0,
+    captions.findLastIndex(({ event = 0 }) => event <= events),
+  );
+}
+
+/** The user's own request has no critical path before its end, since they may still act on its way. */
+export function showsCriticalPath(result: RequestResult, { index, origin }: PlayerState): boolean {
+  return index >= result.caption || !result.isOwn || origin?.returns === true;
 }
 
 export function placePlayhead(index: number, atUs: number): void {

@@ -16,6 +16,8 @@ interface WhyState {
   /** Opening the chain paused the run, so closing it resumes the run. */
   resumesOnClose: boolean;
   replay: Replay | null;
+  /** The request that a slide follows. The diagram draws it, but no panel plays it. */
+  slideReplay: Replay | null;
   /** The number of the request that is replayed, so that views can highlight it. */
   request: number | null;
   /** The page has space for the replay panel. Presentation mode, embedded labs and guides have none. */
@@ -27,6 +29,7 @@ export const useWhy = create<WhyState>(() => ({
   lit: null,
   resumesOnClose: false,
   replay: null,
+  slideReplay: null,
   request: null,
   canReplay: false,
 }));
@@ -84,6 +87,10 @@ export function storeReplay(replay: Replay | null): void {
 
 export function allowReplay(canReplay: boolean): void {
   useWhy.setState({ canReplay });
+}
+
+export function storeSlideReplay(slideReplay: Replay | null): void {
+  useWhy.setState({ slideReplay });
 }
 
 export function highlightRequest(request: number | null): void {

@@ -33,6 +33,7 @@ export const TALK_LIMITS = {
   subtitle: 200,
   caption: 200,
   notes: 2_000,
+  pathParts: 500,
   /** The whole talk as JSON without spaces. */
   bytes: 900_000,
 };
@@ -77,6 +78,20 @@ const picture = v.object({
   beside: v.optional(idText),
 });
 
+const pathPart = v.pipe(
+  v.strictObject({
+    kind: v.picklist(
+      ['network', 'queueing', 'work', 'retrying', 'waiting'],
+      'must be network, queueing, work, retrying or waiting',
+    ),
+    node: idText,
+    fromUs: between(0, Number.MAX_SAFE_INTEGER),
+    toUs: between(0, Number.MAX_SAFE_INTEGER),
+  }),
+  v.check(({ fromUs, toUs }) => fromUs <= toUs, 'must not end before it starts'),
+);
+export type SlidePathPart = v.InferOutput<typeof pathPart>;
+
 const titleSlideForm = v.strictObject({
   title: textOf(TALK_LIMITS.title),
   subtitle: v.optional(textOf(TALK_LIMITS.subtitle)),
@@ -103,6 +118,7 @@ const runSlideForm = v.strictObject({
   events: v.optional(ofMoment.events),
   hash: v.optional(ofMoment.hash.wrapped),
   caption: textOf(TALK_LIMITS.caption),
+  autoCaption: v.optional(truth),
   notes,
   playsOn: v.optional(truth),
   pace: v.optional(ofMoment.speed),
@@ -123,6 +139,7 @@ const runSlideForm = v.strictObject({
   lesson: v.optional(v.strictObject({ step: ofMoment.beat.wrapped, pressUs: ofMoment.pressUs })),
   step: ofMoment.step,
   followed: ofMoment.followed,
+  criticalPath: v.optional(listOf(pathPart, TALK_LIMITS.pathParts, 'parts')),
   zoom: ofMoment.chart,
   compare: v.optional(truth),
   figure: v.optional(textOf(TALK_LIMITS.title)),

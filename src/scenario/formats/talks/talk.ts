@@ -8,7 +8,7 @@ import { experimentSetup, type ExperimentSetup } from '../../lab/experiment';
 import type { Guide, Stop } from '../guides/guide';
 import type { Moment, MomentSelection } from '../links/moment';
 import { parseInput } from '../../text/read-input';
-import type { SlidePanel } from './talk-file';
+import type { SlidePanel, SlidePathPart } from './talk-file';
 import type { Lab, OpenedCard } from '../../lab/types';
 import type { Scenario } from '../../system/types';
 
@@ -42,6 +42,8 @@ export interface RunSlide extends Pick<Stop, 'look' | 'notes' | 'shows'> {
   hash?: string;
   /** When it is empty, the stage shows the narration. */
   caption: string;
+  /** The caption was proposed from the moment and not edited, so it is replaced with the moment. */
+  autoCaption?: boolean;
   /** If this is a later moment of the run of the slide before, the run plays here from there. */
   playsOn?: boolean;
   /** Simulated seconds per real second on the way to this slide; when left out, the pace of its lesson step or scenario. */
@@ -55,8 +57,10 @@ export interface RunSlide extends Pick<Stop, 'look' | 'notes' | 'shows'> {
   /** The lesson step on screen, from 1, or 0 before the first; and the time at which its button was pressed. */
   lesson?: { step: number; pressUs?: number };
   step?: Moment['step'];
-  /** The number of a request to mark. Once it has ended, the stage shows its critical path. */
+  /** The number of a request to mark. Once it has ended, the slide shows its critical path. */
   followed?: number;
+  /** The critical path to show before that. It is stored, since it can depend on faults that come after the slide. */
+  criticalPath?: readonly SlidePathPart[];
   /** The stretch of time that the charts show. */
   zoom?: Moment['chart'];
   /** The slide shows the lab's tab *Compare* in place of the run, with the settings and faults of this moment. */

@@ -8,7 +8,13 @@ import { CaptionText } from '../../../diagram/replay/caption-text';
 import { controller } from '../../../state/run/controller';
 import { useLab } from '../../../state/run/store';
 import { toggleTool } from '../../../state/sheet';
-import { goToCaption, leaveReplay, setPlaying, usePlayer } from '../../../state/why/player';
+import {
+  goToCaption,
+  leaveReplay,
+  setPlaying,
+  showsCriticalPath,
+  usePlayer,
+} from '../../../state/why/player';
 import { withKeyNames } from '../../../../drawing/text/key-names';
 import { isRegularLab } from '../../share/title';
 import { Clock } from './clock';
@@ -26,6 +32,7 @@ export function FollowPanel({ replay, result }: FollowProps): ReactNode {
   const origin = usePlayer((state) => state.origin);
   const keys = useLab(({ lab }) => lab?.names?.keys);
   const { says = '', holder } = captions[index] ?? {};
+  const hasPath = usePlayer((state) => showsCriticalPath(result, state));
   const hasEnded = index >= result.caption;
   return (
     <>
@@ -39,7 +46,7 @@ export function FollowPanel({ replay, result }: FollowProps): ReactNode {
           {origin?.returns ? `Back to ${formatSince(origin.position.us)}` : 'Resume the run'}
         </Button>
       </div>
-      {(hasEnded || origin?.returns) && <LatencyBar parts={result.parts} />}
+      {hasPath && <LatencyBar parts={result.parts} />}
       <div className={styles.transport}>
         <Clock count={captions.length} className={styles.clock} />
         <h2 tabIndex={-1}>{question}</h2>
