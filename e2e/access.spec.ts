@@ -125,7 +125,7 @@ test('each step tells what it did, and only a step outlines the next node @slow'
 test('with reduced motion, lost messages are still marked', async ({ browser, baseURL }) => {
   const page = await browser.newPage({ baseURL, reducedMotion: 'reduce' });
   await openAt(page, 'load-balancing', 2, [1_000_000, 'cut', 'clients->lb']);
-  const layer = page.getByRole('region', { name: 'Topology' }).locator('canvas').first();
+  const layer = page.getByRole('region', { name: 'Diagram' }).locator('canvas').first();
   const hasVermillion = () =>
     layer.evaluate((canvas: HTMLCanvasElement) => {
       const data = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data ?? [];
@@ -189,7 +189,7 @@ test('old preferences lead to new tools, and a tool that was left open opens aga
   await knobs.getByRole('searchbox').fill('health check interval');
   await expect(knobs.getByRole('slider')).toHaveCount(1);
   await page.reload();
-  await expect(knobs.getByRole('slider', { name: 'Arrival rate' })).toBeVisible();
+  await expect(knobs.getByRole('slider', { name: 'Traffic' })).toBeVisible();
 });
 
 test('a shared link shows the same picture, line and selection in a fresh browser @slow', async ({

@@ -10,10 +10,10 @@ test('an unknown lab in the address', async ({ page }) => {
 test('a number box takes neither words nor what is out of range', async ({ page }) => {
   await openAt(page, 'load-balancing', 1);
   await openTool(page, 'Settings');
-  const box = page.getByRole('textbox', { name: 'Arrival rate' });
+  const box = page.getByRole('textbox', { name: 'Traffic' });
   await box.fill('many');
   await box.press('Enter');
-  await expect(page.getByText(/Arrival rate must be a number/)).toBeVisible();
+  await expect(page.getByText(/Traffic must be a number/)).toBeVisible();
   await box.fill('-3');
   await expect(page.getByText(/is too low/)).toBeVisible();
   await box.fill('NaN');

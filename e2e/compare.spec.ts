@@ -62,7 +62,7 @@ test('a sweep fills its chart, saves every run, and opens a point as a run @slow
   await openAt(page, 'load-balancing', 4);
   await command(page, 'sweep one or two settings');
   const sweep = page.getByRole('region', { name: 'Sweep' });
-  await sweep.getByRole('combobox', { name: 'Vary' }).selectOption({ label: 'Traffic: Arrival rate' });
+  await sweep.getByRole('combobox', { name: 'Vary' }).selectOption({ label: 'Traffic' });
   const values = sweep.getByRole('textbox', { name: 'Values of Vary' });
   await values.fill('9..2');
   await expect(sweep.getByRole('alert')).toContainText('it begins above its end');
@@ -71,7 +71,7 @@ test('a sweep fills its chart, saves every run, and opens a point as a run @slow
   await sweep.getByLabel('Seconds each').fill('5');
   await sweep.getByRole('button', { name: 'Start 4 runs' }).click();
   await expect(sweep.getByText('the band holds nine of ten')).toBeVisible();
-  await expect(sweep.getByRole('button', { name: /^Arrival rate 60 .*Open as a run$/ })).toBeVisible();
+  await expect(sweep.getByRole('button', { name: /^Traffic 60 .*Open as a run$/ })).toBeVisible();
   await sweep
     .getByRole('combobox', { name: 'and' })
     .selectOption({ label: 'Balancing: Load-balancing policy' });

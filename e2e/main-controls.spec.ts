@@ -20,11 +20,11 @@ async function expectInSight(page: Page, ...controls: (string | RegExp | Locator
   }
 }
 
-test('the first screen of the front page leads to a fault, the course, the essays and the example talk', async ({
+test('the first screen of the front page leads to a fault, the course, the stories and the example talk', async ({
   page,
 }) => {
   await page.goto('/');
-  const [start, ...reading] = [/^Start:/, /^Essays$/, /^Example talk$/].map((name) =>
+  const [start, ...reading] = [/^Start:/, /^Stories$/, /^Example talk$/].map((name) =>
     page.getByRole('link', { name }),
   );
   await button(page, 'Pause').click();

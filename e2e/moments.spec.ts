@@ -163,7 +163,7 @@ test('files that are broken leave the run as it is, with one sentence', async ({
 test('a scenario is saved with its knobs, opened by a drop, and then travels as a link', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await openTool(page, 'Settings');
-  const rate = page.getByRole('textbox', { name: 'Arrival rate' });
+  const rate = page.getByRole('textbox', { name: 'Traffic' });
   await rate.fill('25');
   await rate.press('Enter');
   const saving = page.waitForEvent('download');

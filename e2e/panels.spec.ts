@@ -40,8 +40,8 @@ test('a panel is dragged to a size, moved by keys within its limits, and is so a
 test('a knob is turned by its slider, with the mouse and with keys', async ({ page }) => {
   await openLab(page, 'load-balancing');
   await openTool(page, 'Settings');
-  const slider = page.getByRole('slider', { name: 'Arrival rate' }).first();
-  const typed = page.getByRole('textbox', { name: 'Arrival rate' }).first();
+  const slider = page.getByRole('slider', { name: 'Traffic' }).first();
+  const typed = page.getByRole('textbox', { name: 'Traffic' }).first();
   const before = Number(await typed.inputValue());
   await slider.press('ArrowRight');
   await expect.poll(async () => Number(await typed.inputValue())).toBeGreaterThan(before);
@@ -84,14 +84,14 @@ test('a drag of Traffic forecasts the capacity; Esc cancels it, and release give
   await drag();
   await page.mouse.up();
   await expect(playing).toBeVisible();
-  await expect(clip(page, 'Arrival rate 400 /s')).toBeAttached();
+  await expect(clip(page, 'Traffic 400 /s')).toBeAttached();
   await expect(page.locator('[data-clip]')).toHaveCount(1);
 });
 
 test('a knob reads what people type, or names it @slow', async ({ page }) => {
   await openLab(page, 'load-balancing');
   const knobs = await openTool(page, 'Settings');
-  const field = knobs.getByRole('textbox', { name: 'Arrival rate' }).first();
+  const field = knobs.getByRole('textbox', { name: 'Traffic' }).first();
   for (const [typed, value] of [
     ['1,5', '1.5'],
     ['10 /s', '10'],

@@ -4,6 +4,7 @@ import { expect } from '../support';
 import { chartFlaws } from './charts';
 import { cardControlFlaws, footerFlaws, rotatedText } from './footer';
 import { typeFlaws, unevenTransport, wrappedLabels } from './shell';
+import { spokenFlaws } from './spoken';
 
 /** Returns what breaks the rule on a paused page, a line each. */
 type Rule = (page: Page) => Promise<string[]>;
@@ -18,6 +19,7 @@ const RULES: Rule[] = [
   wrappedLabels,
   unevenTransport,
   typeFlaws,
+  spokenFlaws,
 ];
 
 export async function expectFinish(page: Page): Promise<void> {

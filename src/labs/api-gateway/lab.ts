@@ -100,7 +100,7 @@ export const lab: Lab = {
     { target: 'auth.workers', title: 'auth workers', range: [1, 40], section: 'Services' },
     { target: 'auth.queueCapacity', title: 'auth queue size', range: [0, 1000], section: 'Services' },
     { target: 'products.failureRatio', title: 'products error rate', section: 'Services' },
-    { target: 'users.ratePerSec', title: 'User request rate', range: [0, 200], section: 'Traffic' },
+    { target: 'users.ratePerSec', title: 'Traffic from users', range: [0, 200], section: 'Traffic' },
     { target: 'bot.floodPerSec', range: [1, 2000], section: 'Traffic' },
     { target: 'bot.users', title: 'IP addresses of the bot', section: 'Traffic' },
   ],

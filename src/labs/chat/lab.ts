@@ -25,7 +25,7 @@ export const lab: Lab = {
     { target: 'writers.sortsByClock', section: 'Messages' },
     { target: 'writers.clockSpreadMs', range: [0, 10_000], section: 'Messages' },
     { target: 'gateways.numbersItself', section: 'Messages' },
-    { target: 'writers.ratePerSec', range: [0, 60], section: 'Messages' },
+    { target: 'writers.ratePerSec', title: 'Traffic', range: [0, 60], section: 'Messages' },
     { target: 'servers.schema', section: 'Events' },
     { target: 'notifier.isTolerant', section: 'Events' },
   ],

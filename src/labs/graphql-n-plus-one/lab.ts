@@ -52,8 +52,8 @@ export const lab: Lab = {
     { target: 'api.connections', section: 'Database' },
     { target: 'db.workers', title: 'Database workers', range: [1, 100], section: 'Database' },
     { target: 'db.serviceTimeMs', title: 'SQL query time', range: [1, 200], section: 'Database' },
-    { target: 'feed.ratePerSec', title: 'Feed requests', range: [0, 100], section: 'Traffic' },
-    { target: 'profile.ratePerSec', title: 'Profile requests', range: [0, 100], section: 'Traffic' },
+    { target: 'feed.ratePerSec', title: 'Traffic from feed', range: [0, 100], section: 'Traffic' },
+    { target: 'profile.ratePerSec', title: 'Traffic from profile', range: [0, 100], section: 'Traffic' },
   ],
   mainKnobs: ['api.batches', 'api.query', 'api.users', 'api.connections'],
   presets: [

@@ -104,7 +104,7 @@ export const lab: Lab = {
     { target: 'workers.serviceTimeMs', title: 'Run duration', range: [1, 10_000], section: 'Workers' },
     { target: 'workers.workers', title: 'Concurrent runs', range: [1, 32], section: 'Workers' },
     { target: 'queue.visibilityTimeoutMs', range: [100, 60_000], section: 'Workers' },
-    { target: 'users.ratePerSec', title: 'Readers', range: [0, 100], section: 'Traffic' },
+    { target: 'users.ratePerSec', range: [0, 100], section: 'Traffic' },
   ],
   mainKnobs: [
     'schedulers.catchUp',

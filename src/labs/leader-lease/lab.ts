@@ -49,7 +49,7 @@ export const lab: Lab = {
     { target: 'store.forgets', section: 'Deliberate bugs' },
     { target: 'nodes.present', title: 'Nodes', section: 'Traffic' },
     { target: 'nodes.everyMs', range: [50, 5000], section: 'Traffic' },
-    { target: 'web.ratePerSec', title: 'Readers', range: [0, 100], section: 'Traffic' },
+    { target: 'web.ratePerSec', range: [0, 100], section: 'Traffic' },
   ],
   presets: [
     {

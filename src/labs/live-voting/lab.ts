@@ -11,7 +11,7 @@ export const lab: Lab = {
   firstBreak: 'spike voters 100x 10s',
   scenario,
   knobs: [
-    { target: 'voters.ratePerSec', title: 'Votes', range: [0, 1000], section: 'Voting' },
+    { target: 'voters.ratePerSec', range: [0, 1000], section: 'Voting' },
     { target: 'voters.clients', title: 'Voters', range: [1, VOTERS], section: 'Voting' },
     { target: 'intake.graceMs', range: [0, 5000], section: 'Voting' },
     { target: 'tallies.keeps', section: 'Voting' },

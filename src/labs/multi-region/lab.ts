@@ -95,7 +95,6 @@ export const lab: Lab = {
     { target: 'regions.backupEveryMs', range: [1000, 60_000], section: 'Data' },
     {
       target: 'users.ratePerSec',
-      title: 'Request rate per client region',
       range: [1, 200],
       section: 'Traffic',
     },

@@ -116,8 +116,8 @@ export const lab: Lab = {
     },
     { target: 'broker.attempts', range: [1, 50], section: 'Broker' },
     { target: 'broker.logTimeMs', range: [0, 1000], section: 'Broker' },
-    { target: 'web.ratePerSec', title: 'Orchestrated orders', range: [0, 50], section: 'Traffic' },
-    { target: 'app.ratePerSec', title: 'Choreographed orders and reads', range: [0, 50], section: 'Traffic' },
+    { target: 'web.ratePerSec', title: 'Traffic from web', range: [0, 50], section: 'Traffic' },
+    { target: 'app.ratePerSec', title: 'Traffic from app', range: [0, 50], section: 'Traffic' },
     { target: 'app.writeRatio', title: 'Fraction that are orders', section: 'Traffic' },
   ],
   presets: [

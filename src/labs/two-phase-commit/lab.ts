@@ -87,9 +87,9 @@ export const lab: Lab = {
       range: [1, 60],
       section: CRASHES,
     },
-    { target: 'trips.ratePerSec', title: 'Trips', range: [0, 50], section: 'Traffic' },
+    { target: 'trips.ratePerSec', title: 'Traffic from trips', range: [0, 50], section: 'Traffic' },
     { target: 'trips.keyOrder', title: 'Access pattern of trips', section: 'Traffic' },
-    { target: 'guests.ratePerSec', title: 'Hotel guests', range: [0, 100], section: 'Traffic' },
+    { target: 'guests.ratePerSec', title: 'Traffic from guests', range: [0, 100], section: 'Traffic' },
   ],
   presets: [
     {

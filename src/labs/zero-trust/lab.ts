@@ -73,7 +73,7 @@ export const lab: Lab = {
     { target: 'gateway.auditsRefusals', section: 'Audit' },
     { target: 'gateway.recordsKept', range: [10, 10_000], section: 'Audit' },
     { target: 'audit.skipsRepeats', section: 'Audit' },
-    { target: 'staff.ratePerSec', title: 'Staff request rate', range: [0, 200], section: 'Traffic' },
+    { target: 'staff.ratePerSec', title: 'Traffic from staff', range: [0, 200], section: 'Traffic' },
   ],
   mainKnobs: [
     'auth.tokenSec',

@@ -45,7 +45,7 @@ export function timeUs(meanMs: number, name: DistributionName, cv: number): Dist
 
 /** The mean rate of arrivals. */
 export const rateParam = real({
-  title: 'Arrival rate',
+  title: 'Traffic',
   help: 'Number of requests per second.',
   unit: '/s',
   min: 0,

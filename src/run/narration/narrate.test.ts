@@ -251,7 +251,7 @@ describe('actions in words', () => {
     ['partition lb | s1,s2', 'The network was partitioned'],
     ['spike clients 10x', 'Ten times the traffic from clients'],
     ['spike clients 0x', 'No more requests from clients'],
-    ['set clients.ratePerSec 80', '“Arrival rate” of clients is 80 /s now'],
+    ['set clients.ratePerSec 80', '“Traffic” of clients is 80 /s now'],
     ['set s1.failureRatio 0.3', '“Error rate” of s1 is 30 % now'],
     ['do s1 drain', 'You ran “Drain” on s1'],
     ['leave s1', 's1 left'],

@@ -25,6 +25,7 @@ import { useMedia } from '../../../ui/use-media';
 import styles from './canvas.module.css';
 import { fitArea, useFitRequests, type FittedArea } from './fit';
 import type { Diagram } from '../../../drawing/layout/types';
+import { ARIA_LABELS, makeReadable, spokenName } from './accessibility';
 import { selectElement, selectSpot } from './anchor';
 import { isLinkBetween } from './previewed-target';
 import { Backdrop } from './backdrop';
@@ -133,12 +134,14 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
     <section
       ref={whole}
       className={styles.canvas}
-      aria-label={isCurrentRun ? 'Topology' : 'Topology of the pinned run'}
+      aria-label={isCurrentRun ? (opens?.opening ? 'Diagram' : 'Topology') : 'Topology of the pinned run'}
       {...(isCurrentRun && menus)}
     >
       <MessageLayer diagram={diagram} scene={scene} boxes={boxes} />
       <div className={styles.flow}>
         <ReactFlow
+          ref={makeReadable}
+          ariaLabelConfig={ARIA_LABELS}
           nodes={nodes}
           edges={edges}
           nodeTypes={nodeTypes}
@@ -269,7 +272,7 @@ function useGraph(diagram: Diagram, dragged: ({ id: string } & Point) | null) {
       const card = { id, type: 'card', position, ...size, selected, data } as const;
       return members.length > 1
         ? [{ ...card, draggable: false, ariaLabel: `Group ${id} of ${members.length}` }]
-        : [{ ...card, ariaLabel: `${title} ${id}` }];
+        : [{ ...card, ariaLabel: spokenName(title, id) }];
     });
   }, [opened, diagram, dragged, selection]);
   const edges = useMemo(() => {

@@ -46,12 +46,17 @@ function nodeMenu(): MenuGroup[] {
 
 function CrashChoices({ verb }: ChoicesProps): ReactNode {
   const chosen = useFaultTool((tool) => tool.fault);
+  const [chosenWords] = NODE_FAULTS.filter(({ fault }) => fault === chosen).map(
+    (one) => `${one.verb.toLowerCase()} ${one.object ? `its ${one.object}` : 'it'}`,
+  );
   return (
     <>
       {verb === null ? (
         <MenuButton groups={nodeMenu} button={<Button look="primary">Choose a node</Button>} />
       ) : (
-        <p role="status">{verb} a node to</p>
+        <p role="status">
+          {verb} a node to<span className="visually-hidden"> {chosenWords}.</span>
+        </p>
       )}
       <span className={styles.faults}>
         {NODE_FAULTS.map(({ fault, verb: title, object, help }) => (

@@ -11,9 +11,10 @@ import { builtIn } from '../../../scenario/model/parts';
 import { switchOf } from '../../../scenario/lab/variants';
 import { describeRun } from '../../../frames/opened';
 import { enterLesson, lessonFor } from '../../state/lesson/store';
+import { variantDiagram } from '../../state/lesson/variant';
 import { knobSpec } from '../../state/run/knob-spec';
 import { EMPTY_RUN, useLab, type LabState } from '../../state/run/store';
-import { mainChoices, spikeLabel, trafficSetting } from './choose-main-settings';
+import { mainChoices, spikeLabel, trafficKnob, trafficSetting } from './choose-main-settings';
 import { sliderStops } from './slider-stops';
 
 async function stateOf(labId: string, knobs = {}): Promise<LabState> {
@@ -65,6 +66,16 @@ describe('the settings of the first screen', () => {
       }
     },
   );
+
+  it.each(ids)('name the rate of requests as the panel of settings does in %s', async (id) => {
+    const state = await stateOf(id);
+    const shown = variantDiagram(state)?.cards;
+    const { target, spec } = trafficSetting(state, shown) ?? expect.fail(id);
+    const knob = trafficKnob(state, shown) ?? expect.fail(id);
+    // A factor on the think time is another quantity than the time itself.
+    if (spec.type === 'number' && spec.unit !== '×') expect(knobSpec(state, knob)?.title).toBe(spec.title);
+    else expect(target).not.toMatch(/ratePerSec$/);
+  });
 
   it('are the rate of the clients and what the fix turns', async () => {
     const state = await stateOf('load-balancing');

@@ -148,11 +148,26 @@ export function trafficSetting(state: LabState, shown: readonly string[] | null 
     const hasOthers = (measuredSources.length > 0 ? measuredSources : sources).some(
       (source) => source.group !== group,
     );
-    const title = hasOthers ? `Traffic from ${group}` : setting.spec.title;
+    const labTitle = lab?.knobs.find(({ target }) => target === `${group}.${RATE_PARAM}`)?.title;
+    const title = labTitle ?? (hasOthers ? `Traffic from ${group}` : setting.spec.title);
     const titled = { ...setting, clients: group, spec: { ...setting.spec, title } };
     return withTrafficOff(state, titled, hasOthers ? 'all off' : 'off');
   }
   return null;
+}
+
+/** The knob behind the toolbar's traffic. A rate has the same title in both places; a think time keeps its own. */
+export function trafficKnob(state: LabState, shown: readonly string[] | null = null): LabKnob | null {
+  const setting = trafficSetting(state, shown);
+  if (!setting) return null;
+  const { target, spec } = setting;
+  const isRate = splitTarget(target)[1] === RATE_PARAM;
+  return (
+    state.lab?.knobs.find((knob) => knob.target === target) ?? {
+      target,
+      ...(isRate && { title: spec.title }),
+    }
+  );
 }
 
 /**

@@ -11,7 +11,7 @@ import { lazyComponent } from '../../state/loading/lazy-component';
 import { restartWithKnobs } from '../../state/run/baseline';
 import { currentKnobs, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
-import { trafficSetting } from './choose-main-settings';
+import { trafficKnob } from './choose-main-settings';
 import { Knob } from './knob';
 import { useKnobList } from './knob-list';
 import { knobSpec, LATENCY_KNOB, withNodeInTitle } from '../../state/run/knob-spec';
@@ -52,10 +52,7 @@ function LabKnobs() {
   );
   const shownCards = useShownCards(({ cards }) => cards);
   // Beside this panel the toolbar has no room for the traffic.
-  const traffic = useMemo(
-    () => opened && trafficSetting(useLab.getState(), shownCards)?.target,
-    [opened, shownCards],
-  );
+  const traffic = useMemo(() => opened && trafficKnob(useLab.getState(), shownCards), [opened, shownCards]);
   if (!lab || !opened) return <p className={styles.loading}>Loading…</p>;
   // Every lab also has the setting for the latency of its links.
   const settingCount = lab.knobs.length + 1;
@@ -69,9 +66,7 @@ function LabKnobs() {
           {main.map((knob) => (
             <Knob key={knob.target} knob={withNodeInTitle(useLab.getState(), knob)} />
           ))}
-          {traffic && !main.some(({ target }) => target === traffic) && (
-            <Knob knob={lab.knobs.find(({ target }) => target === traffic) ?? { target: traffic }} />
-          )}
+          {traffic && !main.some(({ target }) => target === traffic.target) && <Knob knob={traffic} />}
         </section>
       )}
       {hiddenCount > 0 && (

@@ -42,6 +42,7 @@ export function Timeline() {
       className={styles.timeline}
       role="group"
       aria-label="Run over time"
+      data-track
       onKeyDown={(event) => {
         if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'v') return;
         event.preventDefault();

@@ -41,7 +41,7 @@ const loadSearch = async (searchKey: string) => (searchKey === '' ? null : impor
 function ReadingLinks(): ReactElement {
   return (
     <>
-      <a href="stories/">Essays</a>
+      <a href="stories/">Stories</a>
       <a href={`#${EXAMPLE_TALK_PATH}`}>Example talk</a>
     </>
   );
@@ -73,7 +73,7 @@ export function Gallery({ notice }: { notice?: string }) {
           <ReadingLinks />
           <a href="#/build">Build your own</a>
           <a href="#/challenges">Challenges</a>
-          <a href="#/code">Write code</a>
+          <a href="#/code">Write your own</a>
         </nav>
         <label className={styles.search}>
           <Search size={16} aria-hidden="true" />

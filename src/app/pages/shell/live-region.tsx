@@ -4,31 +4,44 @@ import { useHeldNarration } from '../../features/narration/held-narration';
 import { textOf } from '../../features/narration/hold';
 import { useWhy } from '../../state/why/store';
 
-const POLL_MS = 500;
+const STABLE_MS = 500;
 
 /** The numbers of a lesson step run on, and are no reason to announce it again. */
 function wordingOf(text: string): string {
   return text.replace(/\b\d[\d.,]*/g, '#');
 }
 
+/** Empty while a replay takes the narration's place. */
+function shownText(): string {
+  const narration = useHeldNarration.getState().held?.narration;
+  return narration && !useWhy.getState().replay ? textOf(narration) : '';
+}
+
 /** Announces the narration once its wording is stable. Of a text that has grown, it announces only the new part. */
 export function LiveRegion() {
   const [text, setText] = useState('');
   useEffect(() => {
-    let [polled, announced] = ['', ''];
-    const timer = setInterval(() => {
-      const narration = useHeldNarration.getState().held?.narration;
-      const shown = narration ? textOf(narration) : '';
-      const isStable = wordingOf(shown) === wordingOf(polled);
-      polled = shown;
-      if (!isStable || shown === '' || useWhy.getState().replay || wordingOf(shown) === wordingOf(announced))
-        return;
+    let [wording, announced] = ['', ''];
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const announce = (): void => {
+      const shown = shownText();
+      if (shown === '' || wordingOf(shown) === wordingOf(announced)) return;
       if (!announced.startsWith(shown))
         setText(shown.startsWith(announced) ? shown.slice(announced.length).trim() : shown);
       announced = shown;
-    }, POLL_MS);
+    };
+    const onChange = (): void => {
+      const next = wordingOf(shownText());
+      if (next === wording) return;
+      wording = next;
+      clearTimeout(timer);
+      timer = setTimeout(announce, STABLE_MS);
+    };
+    onChange();
+    const subscriptions = [useHeldNarration.subscribe(onChange), useWhy.subscribe(onChange)];
     return () => {
-      clearInterval(timer);
+      clearTimeout(timer);
+      for (const unsubscribe of subscriptions) unsubscribe();
     };
   }, []);
   return (

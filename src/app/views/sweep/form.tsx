@@ -96,7 +96,8 @@ function useSweepableKnobs(): readonly { target: string; title: string }[] {
   const found = knobs.flatMap((knob) => {
     const spec = knobSpec(state, knob);
     if (spec?.type !== 'number' && spec?.type !== 'choice' && spec?.type !== 'switch') return [];
-    const section = knob.section === undefined ? '' : `${knob.section}: `;
+    const section =
+      knob.section === undefined || spec.title.startsWith(knob.section) ? '' : `${knob.section}: `;
     return [
       { target: knob.target, title: section + spec.title, unit: spec.type === 'number' ? spec.unit : '' },
     ];
