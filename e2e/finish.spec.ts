@@ -42,9 +42,9 @@ test('the armed tool announces a whole sentence', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await workbench(page).fault('Crash').click();
   const hint = page.getByRole('group', { name: 'Armed fault' });
-  await expect(hint.getByRole('status')).toHaveText('Click a node to crash its host.');
+  await expect(hint.getByRole('status')).toMatchAriaSnapshot('- status: Choose a node to crash its host.');
   await hint.getByRole('button', { name: 'isolate' }).click();
-  await expect(hint.getByRole('status')).toHaveText('Click a node to isolate it.');
+  await expect(hint.getByRole('status')).toMatchAriaSnapshot('- status: Choose a node to isolate it.');
 });
 
 test('the front page and the stories have one name for each of their main links', async ({ page }) => {

@@ -10,7 +10,7 @@ import type { Diagram } from '../../../drawing/layout/types';
 import { replacedLinks, describeArrow } from '../../../drawing/widgets/arrows';
 import type { Scene } from '../../../drawing/diagram/scene';
 import type { Size } from '../../../drawing/geometry';
-import { drawAge, drawDetail, drawPhone, headY, describeDetail } from '../../../drawing/widgets/card';
+import { drawAge, drawDetail, drawPhone, headY } from '../../../drawing/widgets/card';
 import { flattenMarks, type Mark } from '../../../drawing/widgets/marks';
 import { boxOf } from '../../../drawing/widgets/text';
 import { inflateBox } from '../../../drawing/layout/boxes';
@@ -20,6 +20,7 @@ import { playsFast } from '../../state/run/plays-fast';
 import { useLab } from '../../state/run/store';
 import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
+import { Description } from './description';
 import { Drawing } from './drawing';
 import { requestAt } from './hit';
 import { ArrowTargets, NodeTargets } from './targets';
@@ -94,20 +95,7 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
         <Drawing marks={drawAge(cardInput)} />
         <NodeTargets marks={marks} />
       </svg>
-      <div className="visually-hidden">
-        {describeDetail(cardInput).map(([sentence, ...entries], i) => (
-          <div key={i}>
-            <p>{sentence}</p>
-            {entries.length > 0 && (
-              <ul>
-                {entries.map((entry, k) => (
-                  <li key={k}>{entry}</li>
-                ))}
-              </ul>
-            )}
-          </div>
-        ))}
-      </div>
+      <Description card={cardInput} isPlaying={isRunning} condition={card.condition} />
     </>
   );
 });

@@ -55,7 +55,8 @@ function CrashChoices({ verb }: ChoicesProps): ReactNode {
         <MenuButton groups={nodeMenu} button={<Button look="primary">Choose a node</Button>} />
       ) : (
         <p role="status">
-          {verb} a node to<span className="visually-hidden"> {chosenWords}.</span>
+          <span aria-hidden="true">{verb} a node to</span>
+          <span className="visually-hidden">Choose a node to {chosenWords}.</span>
         </p>
       )}
       <span className={styles.faults}>

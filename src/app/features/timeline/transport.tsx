@@ -82,6 +82,8 @@ function PlayButton() {
 /** The current time. It is updated with every frame without a React render. */
 function Clock() {
   const text = useRef<HTMLOutputElement>(null);
+  // Its changes would flood a screen reader, which gets the time from the timeline.
+  const isPlaying = useLab(({ life }) => life === 'running');
   useEffect(
     () =>
       controller.frames.subscribe(({ position: { us }, realSpeed }) => {
@@ -96,7 +98,13 @@ function Clock() {
     [],
   );
   return (
-    <output ref={text} className={styles.clock} aria-label="Simulated time" aria-live="off">
+    <output
+      ref={text}
+      className={styles.clock}
+      aria-label="Simulated time"
+      aria-live="off"
+      aria-hidden={isPlaying}
+    >
       0.000 s
     </output>
   );
