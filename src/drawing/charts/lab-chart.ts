@@ -115,25 +115,23 @@ function lineCaption({ node, label }: Line, all: readonly Line[]): string {
   return all.every((line) => line.node !== null) ? '(highest)' : `(${label})`;
 }
 
-export function labChart(input: LabChartInput): Chart {
-  const { spec, data, frame, wholeUs, other } = input;
-  const unit = displayUnit(spec);
-  const all = linesOf(spec, input.nodes)
-    .map((line) => ({ ...line, points: pointsOf(spec, data, line, wholeUs) }))
-    .filter(({ node, points }) => node === null || !input.absent.has(node) || highest(points) > 0);
-  const plotted = selectLines(all, input);
+function seriesOf(
+  { spec, frame, wholeUs, other }: LabChartInput,
+  plotted: readonly PlottedLine[],
+  isSingle: boolean,
+): Series[] {
   const labelled = (text: string, points: readonly Point[]): Series['label'] => ({
     text,
     anchors: points.filter(({ us, value }) => us >= frame.range.fromUs && !Number.isNaN(value)).reverse(),
   });
-  const series = plotted.flatMap((line, i): Series[] => {
+  return plotted.flatMap((line, i): Series[] => {
     const { label, ink, points } = line;
     const current: Series = {
       id: label,
       ink,
       points: linePoints(points, line),
       stroke: 2,
-      ...(all.length === 1 ? { fill: 'tint' } : { label: labelled(label, points) }),
+      ...(isSingle ? { fill: 'tint' } : { label: labelled(label, points) }),
     };
     if (!other) return [current];
     const compared = pointsOf(spec, other.data, line, wholeUs).filter(({ us }) => us <= frame.playheadUs);
@@ -150,6 +148,16 @@ export function labChart(input: LabChartInput): Chart {
       },
     ];
   });
+}
+
+export function labChart(input: LabChartInput): Chart {
+  const { spec, data, frame, wholeUs } = input;
+  const unit = displayUnit(spec);
+  const all = linesOf(spec, input.nodes)
+    .map((line) => ({ ...line, points: pointsOf(spec, data, line, wholeUs) }))
+    .filter(({ node, points }) => node === null || !input.absent.has(node) || highest(points) > 0);
+  const plotted = selectLines(all, input);
+  const series = seriesOf(input, plotted, all.length === 1);
   const latestValue = ({ points }: PlottedLine): number => valueAt(points, Infinity);
   const [mainLine] = all.every(({ node }) => node !== null)
     ? all.toSorted((a, b) => (latestValue(b) || 0) - (latestValue(a) || 0))
