@@ -5,6 +5,7 @@ export type {
   CallOptions,
   Context,
   Dial,
+  Glyph,
   NodeSummary,
   MachineSubject,
   MachineView,

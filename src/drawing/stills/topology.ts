@@ -35,8 +35,8 @@ export interface DiagramSnapshot extends RunSnapshot {
   traffic: Traffic;
 }
 
-/** The end of a widget's description that only introduces its list, as in "It holds these." */
-const LIST_INTRO_END = ' these.';
+/** The end of a widget's description that only counts its list, as in "It shows 3 entries." */
+const LIST_INTRO_END = / entr(y|ies)\.$/;
 
 function linkMarks(
   { opened, summaries, details, traffic }: DiagramSnapshot,
@@ -111,7 +111,7 @@ export function drawCard(snapshot: DiagramSnapshot, card: Card): StillPart {
   const [[head = ''] = [], ...widgets] = describeDetail(cardInput);
   // A card drawn as a phone has no header. A list's entries are more useful than the sentence that introduces them.
   const [sentence = '', ...entries] = widgets[0] ?? [];
-  const parts = sentence.endsWith(LIST_INTRO_END) ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
+  const parts = LIST_INTRO_END.test(sentence) ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
   const text = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
   return {
     marks: [...body, ...flattenMarks([...(phone ?? [...glyph, ...marks]), ...drawAge(cardInput)], card)],

@@ -88,7 +88,12 @@ function shaft(from: Point, to: Point, arrow: Label): Mark[] {
   if (fate === 'turned-back') return [drawn, ...bounce(to, heading, stroke)];
   const rest = line([segmentTo(end), segmentTo(to)], { stroke: 'ink3', dash: [2, 5] });
   if (fate === 'on-its-way') return [rest, drawn, arrowhead(end, heading, stroke)];
-  return [rest, drawn, disc(end, 9, { fill: 'ground' }), ...cross(end, 6, 'you')];
+  return [
+    rest,
+    drawn,
+    disc(end, 9, { fill: 'ground' }),
+    ...cross(end, 6, arrow.look === 'dim' ? 'ink3' : 'you'),
+  ];
 }
 
 /** These styles are icons without text, so their arrows use a pill style of the same colour. */

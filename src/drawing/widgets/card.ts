@@ -4,6 +4,7 @@ import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from
 import { formatReading, statusOf } from '../diagram/card-text';
 import type { Box, Size } from '../geometry';
 import { FLAT_CARD } from '../layout/sizes';
+import { deadNoteMarks } from './dead-note';
 import { ALARM_INKS, dimmed } from './dim';
 import { rendererOf, widgetsOf } from './renderers';
 import { around, box, group, text, type Ink, type Mark, type TextStyle } from './marks';
@@ -175,7 +176,7 @@ export function drawDetail(input: CardInput): Mark[] {
   const phone = drawPhone(input);
   if (phone) return phone;
   const { summary, details, width, height } = input;
-  const { widgets = [], strip, past } = details.cards[summary.id] ?? {};
+  const { widgets = [], strip, past, dead } = details.cards[summary.id] ?? {};
   const side = widgets.map((one) => rendererOf(one)?.headSide?.(one)).find(Boolean);
   const flatBelow = widgets.map((one) => rendererOf(one)?.flatBelow).find(Boolean) ?? FLAT_CARD.height;
   const isFlat = height < flatBelow && width >= FLAT_CARD.width;
@@ -199,7 +200,8 @@ export function drawDetail(input: CardInput): Mark[] {
   });
   // A dead node keeps what it has on disk, and the marks of what it has lost, but no colour of work in progress.
   const body = nodeLook(summary).isDimmed ? dimmed(drawn, ALARM_INKS) : drawn;
-  return [...head, ...(past ? dimmed(body) : body), ...stripMarks];
+  const note = dead ? deadNoteMarks(dead, room, drawn) : [];
+  return [...head, ...(past ? dimmed(body) : body), ...note, ...stripMarks];
 }
 
 /** Draws the age of the card's example, on the card's top edge, so that it takes no room from the content. */
@@ -219,7 +221,11 @@ export function drawAge({ summary, details, width }: CardInput): Mark[] {
 /** Describes the detail for screen readers: the header, then a sentence and list entries for each widget. */
 export function describeDetail(input: CardInput): (readonly string[])[] {
   const { state, said } = headerOf(input);
-  const { widgets = [], strip, age } = input.details.cards[input.summary.id] ?? {};
+  const { widgets = [], strip, age, dead } = input.details.cards[input.summary.id] ?? {};
   const head = [state, said && labelledValueText(said), strip?.says[0], age?.[0]].filter(Boolean).join('; ');
-  return [[head], ...widgets.map((one) => rendererOf(one)?.describe(one, input.details.nowUs) ?? [])];
+  return [
+    [head],
+    ...widgets.map((one) => rendererOf(one)?.describe(one, input.details.nowUs) ?? []),
+    ...(dead ? [[`${dead.purpose} ${dead.loss}`.trim()]] : []),
+  ];
 }

@@ -2,6 +2,7 @@
 import type { Stress } from '../../protocol/messages';
 import type { Point } from '../geometry';
 import { box, type Mark, type Text, type TextStyle } from './marks';
+import { MISSING_PAINT } from './missing';
 import { fitText, paragraph, STRESS_INK } from './text';
 
 interface Note {
@@ -38,14 +39,10 @@ export function defenceMarks(
 ): Mark[] {
   const bounds = { x: 1, y: 1, width: width - 2, height: 28 };
   return [
-    box(
-      bounds,
-      8,
-      isOff ? { stroke: 'you', thick: 2, dash: [6, 6] } : { stroke: 'ink', thick: 2, fill: 'hover' },
-    ),
+    box(bounds, 8, isOff ? MISSING_PAINT : { stroke: 'ink', thick: 2, fill: 'hover' }),
     ...fitText(says, { x: width / 2, y: 15 }, width - 12, {
       ...BOLD,
-      ink: isOff ? 'you' : 'ink',
+      ink: isOff ? 'ink2' : 'ink',
       align: 'middle',
     }),
   ];

@@ -2,12 +2,13 @@
 import type { CardDetail } from '../../protocol/messages';
 import type { Box } from '../geometry';
 import { box, type Ink, type Mark, type Paint } from './marks';
+import { MISSING_PAINT } from './missing';
 import { fitText } from './text';
 
 type Strip = NonNullable<CardDetail['strip']>;
 
 const STYLES: Readonly<Record<Strip['is'], readonly [Paint, Ink]>> = {
-  off: [{ stroke: 'you', thick: 2, dash: [6, 6] }, 'you'],
+  off: [MISSING_PAINT, 'ink2'],
   on: [{ stroke: 'acc', fill: 'acc2' }, 'ink'],
   costs: [{ stroke: 'warn', fill: 'warn2' }, 'warn'],
 };

@@ -8,6 +8,7 @@ import type { Screen } from '../../nodes/serving/details/screen';
 import { ago } from '../../nodes/serving/details/slots';
 import type { CardDetail, Widget } from '../../nodes/serving/details/widgets';
 import type { Session } from '../session';
+import { deadNodeNote } from './dead-node';
 import {
   deathOfAll,
   newestObstacle,
@@ -141,9 +142,11 @@ function withoutPlaceholder(widget: Widget): Widget {
     : { ...widget, off: undefined };
 }
 
-function presentDetail(session: Session, { id, seen, detail }: Draft, past: Past | undefined): CardDetail {
-  const { period } = detail;
+function presentDetail(session: Session, draft: Draft, past: Past | undefined): CardDetail {
+  const { id, seen } = draft;
   const isDown = deathOfAll(presentNodesNamed(session, id)) !== undefined;
+  const detail = isDown ? { ...draft.detail, dead: deadNodeNote(session, id) } : draft.detail;
+  const { period } = detail;
   const widgets = isDown
     ? detail.widgets.filter(({ is }) => !ACTIVITY.includes(is)).map(withoutPlaceholder)
     : detail.widgets;

@@ -113,7 +113,7 @@ function BoardView({
         {size && size.width >= OVERLAP_WIDTH && <QuorumOverlap {...table.frame} />}
         <h2>{title}</h2>{' '}
         {(hasPills || partitionTarget === undefined || isDense(table)) &&
-          (isUnsafe ? <b>{note}</b> : <span>{note}</span>)}{' '}
+          (isUnsafe ? <b data-unsafe>{note}</b> : <span>{note}</span>)}{' '}
         {partitionTarget !== undefined && !isDense(table) && (
           <b>The network is partitioned{hasPills ? '.' : `: ${partitionTarget.replaceAll(',', ', ')}`}</b>
         )}

@@ -182,7 +182,7 @@ export const boardStill: ViewStill = (snapshot, width) => {
   const [noteMarks, top] = sentenceMarks(note, { x: 0, y: middle + 2 }, width, {
     size: 13,
     isBold: false,
-    ink: frame.isUnsafe ? 'you' : 'ink2',
+    ink: frame.isUnsafe ? 'bad' : 'ink2',
   });
   const down = snapshot.summaries.flatMap(({ id, life }) => (life === 'down' ? `${id} is down` : []));
   return {

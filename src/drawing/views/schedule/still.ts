@@ -94,10 +94,7 @@ export const scheduleStill: ViewStill = (snapshot, width) => {
     width,
     { ink },
   );
-  const [ruleMarks, bottom] = sentenceMarks(rule, { x: 0, y: y + 4 }, width, {
-    size: 13,
-    ink: board.catchUp === 'none' ? 'you' : 'ink2',
-  });
+  const [ruleMarks, bottom] = sentenceMarks(rule, { x: 0, y: y + 4 }, width, { size: 13, ink: 'ink2' });
   const hasMinutes = cells.some((mark) => mark.is === 'text' && /^\d+$/.test(mark.text));
   const [legendMarks] = sentenceMarks(
     hasMinutes ? 'A number tells how many minutes a run was late.' : '',

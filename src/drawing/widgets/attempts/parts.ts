@@ -2,7 +2,6 @@
  * The `parts` form of the attempts widget: a few requests with a lane for each sub-request. All start at the left edge,
  * so the sub-request that determines the latency ends furthest right.
  */
-import { US_PER_S } from '../../../kernel/shared/time';
 import type { Size } from '../../geometry';
 import { formatNumber, formatSpan } from '../../text/format';
 import type { WidgetData } from '../renderers';
@@ -46,13 +45,11 @@ function inkOf({ end, try: attempt }: Lane['bars'][number], { isLate }: Lane): I
  * Alternative wordings of a request's outcome and its reason.
  * @param nowUs for a request that stays on screen: the heading then tells its age
  */
-function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true, nowUs?: number): string[] {
+function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true): string[] {
   const tookUs = Math.round(((untilUs ?? 0) - fromUs) / 1000) * 1000;
   const short = hasFailed ? 'failed' : untilUs === undefined ? 'pending' : 'succeeded';
   const duration = isTimed && short === 'succeeded' ? ` in ${formatSpan(tookUs)}` : '';
-  const ageUs = (nowUs ?? 0) - (untilUs ?? Infinity);
-  const age = ageUs >= US_PER_S ? ` ${Math.round(ageUs / US_PER_S)} s ago` : '';
-  const end = short + duration + age;
+  const end = short + duration;
   return [
     ...notes.flatMap((note) => [`Request ${end}: ${note}`, `Request ${short}: ${note}`]),
     ...notes,
@@ -210,7 +207,7 @@ function sidecarMarks(
     ...(showsPolicy
       ? fitText(proxy.says, { x, y: y + 9 }, SIDECAR_WIDTHS.proxy - 6, {
           ...textStyle,
-          ink: proxy.isOff ? 'you' : 'ok',
+          ink: proxy.isOff ? 'ink2' : 'ok',
         })
       : []),
   ];
@@ -227,7 +224,7 @@ function sidecarMarks(
   const xOf = (position: number): number =>
     left + ((right - left) * position) / (isByCallee ? callees : bars).length;
   const scale = { xOf, left, width: right, lane: high - 4, nowUs };
-  const heading = { words: headingOf(row, false, nowUs), stress: row.hasFailed ? 'hurts' : 'calm' } as const;
+  const heading = { words: headingOf(row, false), stress: row.hasFailed ? 'hurts' : 'calm' } as const;
   const calls = [
     ...barsMarks({ ...one, bars }, { ...row, fromUs: 0 }, scale, y),
     ...(one.said ? labelledValueMarks(one.said, { x: width, y }, 24, 'end') : []),

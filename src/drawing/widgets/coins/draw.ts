@@ -5,6 +5,7 @@
 import type { Box, Point, Size } from '../../geometry';
 import type { WidgetRenderer, WidgetData } from '../renderers';
 import { arrowheadPath, box, group, line, ORIGIN, text, type Ink, type Mark, type TextStyle } from '../marks';
+import { MISSING_PAINT } from '../missing';
 import { cross, itemMarks, itemWidth } from '../icons';
 import { fitText, labelledValueMarks, labelledValueWidth, labelledValueText, STRESS_INK } from '../text';
 import { nodeLook } from '../../node-look';
@@ -111,7 +112,7 @@ function stepMarks({ name, items }: Coins['steps'][number], room: Box): Mark[] {
   ];
 }
 
-const frameStyle = ({ frame }: Coins): TextStyle => ({ ...BOLD, ink: frame.isOn ? 'ink' : 'you' });
+const frameStyle = ({ frame }: Coins): TextStyle => ({ ...BOLD, ink: frame.isOn ? 'ink' : 'ink2' });
 const verdictStyle = ({ verdict }: Coins): TextStyle => ({ ...BOLD, ink: STRESS_INK[verdict.stress] });
 
 function frameMarks(data: Coins, room: Box): Mark[] {
@@ -119,7 +120,7 @@ function frameMarks(data: Coins, room: Box): Mark[] {
   const [x, width] = [room.x + 10, room.width - 20];
   const stepHeight = (room.height - 54) / Math.max(1, steps.length);
   return [
-    box(room, 12, frame.isOn ? { stroke: 'ink', thick: 2 } : { stroke: 'you', dash: [5, 4] }),
+    box(room, 12, frame.isOn ? { stroke: 'ink', thick: 2 } : MISSING_PAINT),
     ...fitText([frame.name], { x, y: room.y + 16 }, width + 6, frameStyle(data)),
     ...steps.flatMap((step, i) =>
       stepMarks(step, { x, y: room.y + 27 + i * stepHeight, width, height: stepHeight }),

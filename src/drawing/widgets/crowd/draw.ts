@@ -3,6 +3,7 @@
 import type { Box, Point } from '../../geometry';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, arrowheadPath, box, disc, line, text, type Ink, type Mark } from '../marks';
+import { placeholderMarks } from '../missing';
 import { widthOf } from '../../text/text-width';
 import { fitText, paragraph } from '../text';
 import { dotPositions, countPerDot } from './places';
@@ -117,14 +118,6 @@ function admissionMarks(
   return [...posts, ...arrow, ...(height >= 36 ? admittedMarks : []), ...limit];
 }
 
-function disabledMarks(words: string, { width, height }: DrawContext<Crowd>): Mark[] {
-  const textStyle = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
-  return [
-    box({ x: 1, y: 1, width: width - 2, height: height - 2 }, 10, { stroke: 'you', thick: 2, dash: [6, 6] }),
-    ...paragraph(words, { x: width / 2, y: height / 2 }, width - 16, height >= 60 ? 2 : 1, textStyle),
-  ];
-}
-
 /** Circles the dot of the followed user, and labels it on the side that has space. */
 function followedUserMarks(dot: Point | undefined, field: Box): Mark[] {
   if (!dot || field.height < 60) return [];
@@ -139,7 +132,7 @@ function followedUserMarks(dot: Point | undefined, field: Box): Mark[] {
 function draw(data: Crowd, context: DrawContext<Crowd>): Mark[] {
   const { noun, form, parts, door, off } = data;
   const { width, height, alike } = context;
-  if (off !== undefined) return disabledMarks(off, context);
+  if (off !== undefined) return placeholderMarks(off, { x: 1, y: 1, width: width - 2, height: height - 2 });
   const peers = alike.filter((one) => one.noun === noun);
   // A short, wide widget has its counts at the left.
   const isLow = height < 130 && width >= 420;

@@ -17,6 +17,7 @@ import {
   type Paint,
   type TextStyle,
 } from '../marks';
+import { MISSING_PAINT, placeholderBounds } from '../missing';
 import { tick } from '../icons';
 import { widthOf } from '../../text/text-width';
 import { fitText, paragraph } from '../text';
@@ -61,7 +62,7 @@ function headerMarks({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid,
   const size = (width >= LARGE_FROM ? [18, 15, 13] : [15, 13]).find(fits);
   const hasHints = size !== undefined && height >= 130;
   const marks = gates.flatMap(({ name, hint, isOff }, i) => {
-    const [x, ink] = [xOf(i), isOff ? ('you' as const) : ('ink' as const)];
+    const [x, ink] = [xOf(i), isOff ? ('ink2' as const) : ('ink' as const)];
     const room = Math.min((size ? pitch : 2 * pitch) - 3, 2 * (width - x));
     const at = { x, y: 9 + (size ? 0 : (i % 2) * 15) };
     const hintStyle: TextStyle = isOff ? { size: 15, ink, isBold: true } : { size: size === 18 ? 15 : 12 };
@@ -187,8 +188,11 @@ function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
 
 /** Draws a post as one segment for each lane that reaches it, so that it crosses no text. */
 function postMarks({ isOff }: Gates['gates'][number], laneYs: readonly number[], height: number): Mark[] {
-  const paint: Paint = isOff ? { stroke: 'you', dash: [6, 5], thick: 2 } : { fill: 'line2' };
-  return laneYs.map((y) => box(around({ x: 0, y }, 12, Math.max(0, height - 4)), 4, paint));
+  const paint: Paint = isOff ? MISSING_PAINT : { fill: 'line2' };
+  return laneYs.map((y) => {
+    const bounds = around({ x: 0, y }, 12, Math.max(0, height - 4));
+    return box(isOff ? placeholderBounds(bounds) : bounds, 4, paint);
+  });
 }
 
 function drawLanes(data: Gates, { width, height }: Size): Mark[] {

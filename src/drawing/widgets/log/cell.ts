@@ -40,8 +40,3 @@ export function cellOf(entry: Omit<Entry, 'at'>, bounds: Box): { marks: Mark[]; 
     ink,
   };
 }
-
-/** The dashed placeholder of a defence that is switched off. */
-export function disabledPlaceholder(bounds: Box): Mark {
-  return box(bounds, 8, { stroke: 'you', dash: [6, 5], thick: 2 });
-}

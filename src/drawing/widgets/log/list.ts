@@ -2,10 +2,11 @@
 import type { Box, Size } from '../../geometry';
 import { CARD_EDGES } from '../../layout/shared-rows';
 import { disc, group, text, type Mark, type TextStyle } from '../marks';
+import { MISSING_TEXT, placeholderOutline } from '../missing';
 import { formatNumber } from '../../text/format';
 import { widthOf } from '../../text/text-width';
 import { wrapText, fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
-import { cellOf, disabledPlaceholder, RING_OFFSET, type Entry, type List } from './cell';
+import { cellOf, RING_OFFSET, type Entry, type List } from './cell';
 import { quorumMarks } from './quorum';
 
 const GAP = 7;
@@ -136,8 +137,8 @@ function disabledMarks({ name, says }: NonNullable<List['off']>, bounds: Box): M
   const hasSays = says !== undefined && bounds.height >= PLACEHOLDER_HEIGHT - GAP;
   const first = hasSays ? { ...bounds, y: middle - 19, height: 20 } : bounds;
   return [
-    disabledPlaceholder(bounds),
-    ...centred([name], first, { size: 15, ink: 'you', isBold: true }),
+    placeholderOutline(bounds),
+    ...centred([name], first, MISSING_TEXT),
     ...(hasSays ? centred([says], { ...bounds, y: middle + 2, height: 18 }, {}) : []),
   ];
 }

@@ -3,10 +3,11 @@ import type { LabelledValue } from '../../../protocol/messages';
 import { formatNumber } from '../../text/format';
 import type { DrawContext, WidgetData } from '../renderers';
 import { group, line, text, type Ink, type PathSegment, type Mark, type TextStyle } from '../marks';
+import { MISSING_TEXT, placeholderOutline } from '../missing';
 import { cross } from '../icons';
 import { widthOf } from '../../text/text-width';
 import { fitText, paragraph, STRESS_INK } from '../text';
-import { cellOf, disabledPlaceholder, RING_OFFSET, type Entry, type Rows } from './cell';
+import { cellOf, RING_OFFSET, type Entry, type Rows } from './cell';
 import { columnsFor, isFold, MAX_COLUMNS, type Column } from './columns';
 import { drawLoops } from './loops';
 import { ackMarks } from './quorum';
@@ -204,9 +205,8 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
   const y = height / 2;
   const name = row.name ? [text(row.name, { x: 0, y }, NAME)] : [];
   if (row.off) {
-    const textStyle = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
-    const words = fitText(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, textStyle);
-    return [...name, disabledPlaceholder({ x: grid.left, y: 0, width: grid.width, height }), ...words];
+    const words = fitText(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, MISSING_TEXT);
+    return [...name, placeholderOutline({ x: grid.left, y: 0, width: grid.width, height }), ...words];
   }
   if (row.empty && row.entries.length === 0) {
     const { marks, ink } = cellOf({ state: 'due' }, { x: grid.left, y: 0, width: grid.width, height });

@@ -3,6 +3,7 @@ import type { Box, Size } from '../../geometry';
 import { formatSince } from '../../text/format';
 import type { DrawContext, WidgetData } from '../renderers';
 import { around, box, group, ORIGIN, type Mark, type TextStyle } from '../marks';
+import { MISSING_PAINT } from '../missing';
 import { inkOf, itemMarks } from '../icons';
 import { fitText } from '../text';
 import { isPassing } from './senders';
@@ -91,7 +92,7 @@ function bulkheadMarks({ wall, word, seats }: WorkerPool, bounds: Box, below: nu
     isBold: true,
     size: 15,
     align: 'middle',
-    ink: wall === 'none' ? 'you' : 'ink',
+    ink: wall === 'none' ? 'ink2' : 'ink',
   };
   const [x, room] = [bounds.x + bounds.width / 2, bounds.width - 4];
   const wordings =
@@ -105,11 +106,7 @@ function bulkheadMarks({ wall, word, seats }: WorkerPool, bounds: Box, below: nu
   const othersWordings =
     wall === 'none' || wall.seats >= seats.length ? [] : [`${word}s left for the others`, 'for the others'];
   return [
-    box(
-      bounds,
-      12,
-      wall === 'none' ? { stroke: 'you', thick: 2, dash: [6, 6] } : { stroke: 'ink', thick: 3 },
-    ),
+    box(bounds, 12, wall === 'none' ? MISSING_PAINT : { stroke: 'ink', thick: 3 }),
     ...fitText(wordings, { x, y: bounds.y + 15 }, room, textStyle),
     ...fitText(othersWordings, { x, y: below + 13 }, room, textStyle),
   ];

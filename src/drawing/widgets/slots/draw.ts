@@ -55,9 +55,12 @@ function describe({ slots, more, caption, shelf, funnel, lists = [], envelopes =
     shelf && `${formatNumber(slots.length)} of ${formatNumber(shelf.places)} slots are used`,
     shelf?.out.length && `Evicted last: ${shelf.out.map(({ title }) => title).join(', ')}`,
     shelf?.expired.length && `Expired: ${shelf.expired.map(({ title }) => title).join(', ')}`,
-    more > 0 && `It holds ${formatNumber(more)} more than these`,
   ].filter(Boolean);
-  return [sentences.length > 0 ? `${sentences.join('. ')}.` : 'It holds these.', ...slots.map(describeSlot)];
+  const total = slots.length + more;
+  const share = more > 0 ? `${formatNumber(slots.length)} of ` : '';
+  if (more > 0 || sentences.length === 0)
+    sentences.push(`It shows ${share}${formatNumber(total)} ${total === 1 ? 'entry' : 'entries'}`);
+  return [`${sentences.join('. ')}.`, ...slots.map(describeSlot)];
 }
 
 export const drawer: WidgetRenderer<Slots> = {

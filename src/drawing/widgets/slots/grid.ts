@@ -66,8 +66,9 @@ export function gridMarks(
   for (let count = slots.length; count > 0; count--) {
     const hiddenCount =
       unlistedCount +
-      slots.slice(count).filter(({ state }) => !['absent', 'missed', 'off', 'loading'].includes(state))
-        .length;
+      slots
+        .slice(count)
+        .filter(({ state }) => !['absent', 'missed', 'off', 'fault', 'loading'].includes(state)).length;
     const width = room.width - (hiddenCount > 0 ? OVERFLOW_WIDTH : 0);
     const rows = rowsOf(slots.slice(0, count), { ...room, width });
     if (!rows) continue;

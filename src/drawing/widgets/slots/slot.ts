@@ -2,6 +2,7 @@
 import type { Point, Size } from '../../geometry';
 import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text } from '../marks';
+import { MISSING_PAINT, placeholderBounds } from '../missing';
 import type { Ink, PathSegment, Mark, Paint, TextStyle } from '../marks';
 import { inkOf } from '../icons';
 import { widthOf } from '../../text/text-width';
@@ -19,7 +20,8 @@ const SLOT_STYLES: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note
   missed: { paint: { stroke: 'bad', thick: 2, dash: DASH }, ink: 'bad' },
   loading: { paint: { stroke: 'acc', thick: 2 }, ink: 'acc', note: 'ink' },
   absent: { paint: { stroke: 'link', thick: 1, dash: DASH }, ink: 'ink2' },
-  off: { paint: { fill: 'youbg', stroke: 'you', dash: DASH }, ink: 'you' },
+  off: { paint: MISSING_PAINT, ink: 'ink2' },
+  fault: { paint: { fill: 'youbg', stroke: 'you', dash: DASH }, ink: 'you' },
 };
 const FONT_SIZES = [24, 20, 17, 15, 14, 13, 12];
 const LINE_GAP = 4;
@@ -59,7 +61,7 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
   );
   const fullTitle = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
   const first =
-    wrapped.length > 1 || (state === 'off' && room < 160)
+    wrapped.length > 1 || ((state === 'off' || state === 'fault') && room < 160)
       ? fullTitle
       : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
   const sentences = value === undefined ? [] : [`${title}: ${value}`, `${short}: ${value}`];
@@ -121,7 +123,8 @@ function padlock({ x, y }: Point, ink: Ink): Mark[] {
 }
 
 /** Draws a slot centred on the origin. */
-export function slotMarks(slot: Slot, size: Size): Mark[] {
+export function slotMarks(slot: Slot, room: Size): Mark[] {
+  const size = slot.state === 'off' ? placeholderBounds({ ...room, ...ORIGIN }) : room;
   const { width, height } = size;
   const { paint, ink } = SLOT_STYLES[slot.state];
   const body = box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), paint);
@@ -225,5 +228,6 @@ export function minSlotWidth({ title, short, value = '' }: Slot, height: number)
 }
 
 export function describeSlot({ title, state, value, note = [], tag, lifeLabel }: Slot): string {
-  return `${[title, value, state === 'stale' ? 'wrong' : '', note[0], tag, lifeLabel].filter(Boolean).join(', ')}.`;
+  const facts = [title, value, state === 'stale' ? 'wrong' : '', note[0], tag, lifeLabel];
+  return `${facts.flatMap((fact) => (fact ? fact.replace(/\.$/, '') : [])).join(', ')}.`;
 }

@@ -6,11 +6,12 @@ import type { Box, Point, Size } from '../../geometry';
 import { formatNumber } from '../../text/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { box, disc, group, line, ORIGIN, type PathSegment, type Mark } from '../marks';
+import { placeholderMarks } from '../missing';
 import { noteMarks } from '../note';
 import { widthOf } from '../../text/text-width';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth, labelledValueText } from '../text';
 import { drawPile } from './pile';
-import { disabledVesselMarks, vesselOutline } from './outline';
+import { vesselOutline } from './outline';
 import { drawBreaker } from './window';
 
 type Vessel = WidgetData<'vessel'>;
@@ -106,7 +107,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   const top = above + (height - above - below - size.height) / 2;
   const body = { x: middle - size.width / 2, y: top, ...size };
   const centred = { align: 'middle' } as const;
-  if (isOff) return disabledVesselMarks(name, body);
+  if (isOff) return placeholderMarks(`no ${name}`, body);
   const isEmpty = level < 1;
   const floor = top + size.height;
   const count = {
@@ -212,7 +213,7 @@ function draw(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   if (data.holds === 'items') return drawPile(data, context);
   if (data.holds === 'calls') return drawBreaker(data, context);
   if (data.isOff && context.width > 180)
-    return disabledVesselMarks(data.name, {
+    return placeholderMarks(`no ${data.name}`, {
       x: 2,
       y: 4,
       width: context.width - 4,

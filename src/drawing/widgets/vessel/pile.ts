@@ -5,11 +5,12 @@ import type { Box } from '../../geometry';
 import { isNearlyFull } from '../fullness';
 import type { WidgetData, DrawContext } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
+import { MISSING_TEXT, placeholderMarks } from '../missing';
 import { noteMarks } from '../note';
 import { inkOf, itemMarks, itemWidth } from '../icons';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
 import { FLOW_CONTROL_HEIGHT, flowControlMarks } from './flow-control';
-import { disabledVesselMarks, vesselOutline } from './outline';
+import { vesselOutline } from './outline';
 
 type Vessel = WidgetData<'vessel'>;
 
@@ -94,7 +95,6 @@ function workerMarks({ workers }: Vessel, width: number, y: number): Mark[] {
 /** Draws the count with its label beside or below it. Returns the marks and their height. */
 function headerOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number] {
   const [said, x] = [countOf(data), width / 2];
-  if (data.isOff) return [[], isNarrow ? 62 : 32];
   if (!isNarrow)
     return [
       labelledValueWidth(said, 24) <= width ? labelledValueMarks(said, { x, y: 14 }, 24, 'middle') : [],
@@ -154,7 +154,7 @@ function frameOf(
   const flowControl = height - below >= 100 && width >= 90 ? data.flowControl : undefined;
   const strip = flowControl ? FLOW_CONTROL_HEIGHT : 0;
   const stripBelow = flowControl?.rule === 'dropOldest' ? strip : 0;
-  const note = height - strip >= 200 && !data.isOff ? data.note : undefined;
+  const note = height - strip >= 200 ? data.note : undefined;
   const hasWorkers = workers !== undefined && height >= 190;
   const bottom = height - (hasWorkers ? 58 : workers ? 2 : 24);
   const frame = [
@@ -175,10 +175,16 @@ function frameOf(
 
 export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   const { width, height } = context;
-  if (height < MIN_FULL_HEIGHT)
-    return data.isOff
-      ? disabledVesselMarks(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
-      : drawRow(data, context);
+  if (data.isOff) {
+    const outer = Math.min(width - 2, MAX_WIDTH + 8);
+    return placeholderMarks(`no ${data.name}`, {
+      x: (width - outer) / 2,
+      y: 1,
+      width: outer,
+      height: height - 2,
+    });
+  }
+  if (height < MIN_FULL_HEIGHT) return drawRow(data, context);
   const { level, limit, mark, brim, items = [] } = data;
   const { frame, top, floor, flowControl } = frameOf(data, context);
   const inner = Math.min(width - 12, MAX_WIDTH);
@@ -195,7 +201,6 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   const high = Math.min(floor - top, Math.ceil(rim / across) * cell.height + 6);
   const wide = limit === null ? inner : Math.min(inner, across * cell.width + 4);
   const body = { x: (width - wide) / 2 - 4, y: floor - high, width: wide + 8, height: high };
-  if (data.isOff) return disabledVesselMarks(data.name, body);
   const placeOf = (i: number) => ({
     x: width / 2 + ((i % across) + 0.5 - across / 2) * cell.width,
     y: floor - 4 - (Math.floor(i / across) + 0.5) * cell.height,
@@ -227,8 +232,7 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
     return [...marks, ...overflowMarks(brim.says, body, y)];
   }
   if (limit !== null || !mark) return marks;
-  const textStyle = { ink: 'you', isBold: true, size: 15, align: 'middle' } as const;
   const y = body.y + 14;
   const isFree = fits && pileTop >= y + 10;
-  return [...marks, ...(isFree ? fitText([mark.says], { x: width / 2, y }, inner, textStyle) : [])];
+  return [...marks, ...(isFree ? fitText([mark.says], { x: width / 2, y }, inner, MISSING_TEXT) : [])];
 }

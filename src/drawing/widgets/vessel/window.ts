@@ -3,9 +3,9 @@ import type { Point, Size } from '../../geometry';
 import { arrowMarks } from '../arrows';
 import type { WidgetData } from '../renderers';
 import { box, disc, line, text, type Ink, type Mark } from '../marks';
+import { MISSING_TEXT, placeholderBounds, placeholderOutline } from '../missing';
 import { noteMarks } from '../note';
 import { fitText, STRESS_INK } from '../text';
-import { DISABLED_PAINT } from './outline';
 import { tripRuleMarks } from './trip-rule';
 
 type Vessel = WidgetData<'vessel'>;
@@ -71,8 +71,27 @@ function switchLevel(height: number, hasTrip: boolean): number {
   return Math.max(height / 2, Math.min(height - 10, 62));
 }
 
+/** Without a breaker, the wire runs straight through its placeholder. */
+function missingBreakerMarks({ name, note }: Vessel, { width, height }: Size): Mark[] {
+  const frame = placeholderBounds({ x: 10, y: 1, width: width - 20, height: height - 2 });
+  const [x, room] = [width / 2, frame.width - 8];
+  const y = frame.y + Math.max(frame.height / 2 - 6, Math.min(frame.height - 8, 34));
+  const lines = Math.floor((frame.y + frame.height - y - 14) / 16);
+  return [
+    placeholderOutline(frame),
+    wire(0, width, y, 'acc'),
+    ...fitText([`no ${name}`, 'no breaker'], { x, y: y - 20 }, room, MISSING_TEXT),
+    ...noteMarks(note, { x, y: y + 20 }, room, lines, {
+      ...CENTRED,
+      size: 13,
+      ...((note?.stress ?? 'calm') === 'calm' && { ink: 'ink2', isBold: false }),
+    }),
+  ];
+}
+
 export function drawBreaker(data: Vessel, { width, height }: Size): Mark[] {
-  const { name, state, note, isOff, trip } = data;
+  if (data.isOff) return missingBreakerMarks(data, { width, height });
+  const { name, state, note, trip } = data;
   const [isTall, isLow] = [height >= 280, height < 200];
   const hasTrip = trip !== undefined && height >= 116;
   const [x, y] = [width / 2, switchLevel(height, hasTrip)];
@@ -80,13 +99,6 @@ export function drawBreaker(data: Vessel, { width, height }: Size): Mark[] {
   const lines = Math.max(0, Math.min(3, Math.floor((height - y - 20 - (hasTrip ? TRIP_HEIGHT : 0)) / 18)));
   const noteLines = noteMarks(note, { x, y: y + 26 }, frame.width - 16, lines, CENTRED);
   const tripTop = y + 10 + 22 * lines;
-  if (isOff)
-    return [
-      box(frame, 14, DISABLED_PAINT),
-      wire(0, width, y, 'acc'),
-      ...fitText([`no ${name}`, 'no breaker'], { x, y: y - 24 }, frame.width - 8, { ...TITLE, ink: 'you' }),
-      ...noteLines,
-    ];
   const [stateLabel, stress] = [String(state?.value ?? ''), state?.stress ?? 'calm'];
   const ink = STRESS_INK[stress === 'calm' ? stress : 'warns'];
   const titles = isTall

@@ -15,7 +15,7 @@ const WARM = 0.7;
 
 function slotOf(node: SeenNode, isStuck: boolean): Slot {
   const state = stateOf(node, CACHE);
-  if (!state) return { id: node.id, title: node.id, state: 'off', note: ['down'] };
+  if (!state) return { id: node.id, title: node.id, state: 'fault', note: ['down'] };
   const [held, room] = [countEntries(state), Number(node.params.capacity)];
   return {
     id: node.id,

@@ -242,7 +242,7 @@ function summary(
       unit: 'allowed/s',
       help: 'requests accepted per second',
     },
-    chip: { text: limiter ? title : 'no limit', tone: limiter ? 'muted' : 'chosen' },
+    chip: { text: limiter ? title : 'no limit', tone: 'muted' },
     meters: [
       { label: 'rejected', text: { metric: 'refused', stat: 'rate' }, unit: '/s' },
       ...(queues ? [{ label: 'delayed', text: String(held) }] : []),

@@ -71,7 +71,7 @@ function owners(seen: Router): Slots {
     const isNew = last !== null && !last.from.ids.includes(id);
     const fault = faultOf(seen, id);
     if (fault)
-      return { id, title: id, state: 'off', note: [`${fault}: ${counted(kept + moved, 'key')}`, fault] };
+      return { id, title: id, state: 'fault', note: [`${fault}: ${counted(kept + moved, 'key')}`, fault] };
     // A node has the colour of its arcs on the ring.
     return {
       id,
@@ -89,7 +89,7 @@ function owners(seen: Router): Slots {
       ],
     };
   });
-  const stranded = layout.owners.filter((owner) => owner >= 0 && slots[owner].state === 'off').length;
+  const stranded = layout.owners.filter((owner) => owner >= 0 && slots[owner].state === 'fault').length;
   const words = troubleOf(seen, stranded);
   const caption = words.length > 0 ? ({ words, stress: 'hurts' } as const) : captionOf(counts, most, mean);
   return { is: 'slots', slots, more: 0, caption };

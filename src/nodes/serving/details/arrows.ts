@@ -12,7 +12,10 @@ export type Arrow = {
   who?: number;
   /** It stands for a flood of messages, and is thick. */
   isHeavy?: boolean;
-  /** `lost`: it ends in a cross. `turned-back`: it bounces off the receiver. Left out, it has arrived. */
+  /**
+   * `lost`: it ends in a cross, which is pink unless its look is `dim`. `turned-back`: it bounces off the receiver.
+   * Left out, it has arrived.
+   */
   fate?: 'on-its-way' | 'lost' | 'turned-back';
   /** It is lost at a partition, which is drawn halfway. */
   isCut?: boolean;

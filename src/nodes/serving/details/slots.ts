@@ -14,9 +14,10 @@ export type Slot = {
   short?: string;
   /**
    * `hit`: it was just used. `dim`: it matters little. `warns`: it is old, needless or not saved. `stale`: it is wrong.
-   * `missed`: it is wanted and not there. `off`: the place of a defence that is switched off.
+   * `missed`: it is wanted and not there. `off`: the place of a defence that is switched off. `fault`: a
+   * node that is down, cut off or degraded.
    */
-  state: 'held' | 'hit' | 'dim' | 'warns' | 'stale' | 'missed' | 'loading' | 'absent' | 'off';
+  state: 'held' | 'hit' | 'dim' | 'warns' | 'stale' | 'missed' | 'loading' | 'absent' | 'off' | 'fault';
   value?: string;
   /** The value before it, which is struck out. Without a `value` it takes that one's place. */
   was?: string;

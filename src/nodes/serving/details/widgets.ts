@@ -2,6 +2,7 @@
  * The content of an expanded node card, as plain data: a header and widgets, which are small visualisations such as a
  * queue or a log. Widgets are generic, and depend on no kind or lab. This file has only types.
  */
+import type { Glyph } from '../../../kernel/index';
 import type { Attempts } from './attempts';
 import type { Circle } from './circle';
 import type { Coins } from './coins';
@@ -105,5 +106,7 @@ export type CardDetail = {
   age?: readonly string[];
   /** All its widgets show an example that no longer holds, and fade. The run sets it. */
   past?: true;
+  /** What a dead node is, what it was for and what it has lost. The run sets it. */
+  dead?: { title: string; glyph: Glyph; purpose: string; loss: string };
   widgets: readonly Widget[];
 };

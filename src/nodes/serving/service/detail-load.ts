@@ -164,7 +164,7 @@ export function health(seen: Service): Slots | null {
     : {
         id: 'health',
         title: params.hangRatio === 1 ? 'It never responds.' : 'It is degraded.',
-        state: 'off',
+        state: 'fault',
         note: [calls],
       };
   return { is: 'slots', slots: [tile], more: 0 };

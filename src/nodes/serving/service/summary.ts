@@ -107,7 +107,7 @@ function breakerChip(
   params: Params,
   policies: Policies,
 ): NodeSummary['chip'] {
-  if (!params.feature) return { text: `${params.optional} off`.trim(), tone: 'chosen' };
+  if (!params.feature) return { text: `${params.optional} off`.trim(), tone: 'warn' };
   for (const to of dependencies) {
     const guard = policyOf(policies, policyKey(dependencies, to), 'circuit-breaker');
     const chip = guard && breakerSummary(guard.state).chip;

@@ -13,11 +13,13 @@ const RECENT_SEC = 2;
 function slotOf(node: SeenNode, copies: readonly string[], world: SeenWorld): Slot {
   const { id, up, slow } = node;
   const place = { id, title: id };
-  if (!up) return { ...place, state: 'off', note: ['down'] };
-  if (isCutOff(world, node)) return { ...place, state: 'off', note: ['isolated'] };
-  if (node.pauses > 0) return { ...place, state: 'off', note: ['paused'] };
+  if (!up) return { ...place, state: 'fault', note: ['down'] };
+  if (isCutOff(world, node)) return { ...place, state: 'fault', note: ['isolated'] };
+  if (node.pauses > 0) return { ...place, state: 'fault', note: ['paused'] };
   if (copies.includes(id)) return { ...place, state: 'warns', note: ['+ hedges', 'hedges'] };
-  return slow > 1 ? { ...place, state: 'off', note: [`slow ×${slow}`, 'slow'] } : { ...place, state: 'held' };
+  return slow > 1
+    ? { ...place, state: 'fault', note: [`slow ×${slow}`, 'slow'] }
+    : { ...place, state: 'held' };
 }
 
 function servers(seen: Watched): Slots {

@@ -9,7 +9,7 @@ const MODE_TONES: Record<string, Tone> = {
   halfOpen: 'warn',
   open: 'bad',
   forcedOpen: 'chosen',
-  disabled: 'chosen',
+  disabled: 'muted',
 };
 const SLOTS_DRAWN = 20;
 

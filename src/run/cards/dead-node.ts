@@ -1,0 +1,43 @@
+/** What the card of a dead node says in place of its work: what it was for, and what it has lost. */
+import type { SimNode } from '../../kernel/world';
+import type { CardDetail } from '../../nodes/serving/details/widgets';
+import { listed } from '../../nodes/serving/phrases';
+import type { Session } from '../session';
+import { presentNodesNamed } from './obstacles';
+
+const MAX_NAMES = 3;
+
+/** The groups that have sent requests to these nodes (`from`) or got requests from them (`to`), busiest first. */
+function partnersOf({ model, sim }: Session, nodes: readonly SimNode[], end: 'from' | 'to'): string[] {
+  const isOwn = (index: number): boolean => nodes.some((node) => node.index === index);
+  const counts = new Map<string, number>();
+  for (const link of sim.world.links) {
+    if (link.carried === 0 || isOwn(link[end]) || !isOwn(link[end === 'to' ? 'from' : 'to'])) continue;
+    const { group } = model.nodes[link[end]];
+    const name = group === model.nodes[nodes[0].index].group ? 'its peers' : group;
+    counts.set(name, (counts.get(name) ?? 0) + link.carried);
+  }
+  return [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => name);
+}
+
+function clause(verb: string, names: readonly string[]): string[] {
+  const shown = names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), 'others'] : names;
+  return names.length > 0 ? [`${verb} ${listed(shown)}`] : [];
+}
+
+/** @param id a node, or a group whose members are all down */
+export function deadNodeNote(session: Session, id: string): NonNullable<CardDetail['dead']> {
+  const nodes = presentNodesNamed(session, id);
+  const { title, glyph, isSource } = session.sim.kindOf(nodes[0]);
+  const [callers, callees] = [partnersOf(session, nodes, 'from'), partnersOf(session, nodes, 'to')];
+  const others = callees.filter((name) => !callers.includes(name));
+  const clauses = isSource
+    ? clause('sent requests to', callees)
+    : [...clause('served', callers), ...clause(glyph === 'queue' ? 'delivered to' : 'called', others)];
+  return {
+    title,
+    glyph,
+    purpose: clauses.length > 0 ? `It ${clauses.join(', and ')}.` : '',
+    loss: isSource ? 'It sends nothing while it is down.' : 'Its in-memory state is lost.',
+  };
+}
