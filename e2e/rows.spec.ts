@@ -1,6 +1,14 @@
 /** The first pictures that are rows: orders, partitions, transactions and events. */
 import { barriers, expect, openAt, openView, openReleased, test } from './support';
 
+function clippedTexts(cell: Element): string[] {
+  const bounds = cell.getBoundingClientRect();
+  return [...cell.children].flatMap((child) => {
+    const { top, right, bottom } = child.getBoundingClientRect();
+    return top < bounds.top || right > bounds.right || bottom > bounds.bottom ? child.textContent : [];
+  });
+}
+
 test('a service is crashed from the head of its column, and orders get stuck', async ({ page }) => {
   await openReleased(page, 'saga');
   const view = page.getByRole('region', { name: 'Sagas' });
@@ -10,6 +18,11 @@ test('a service is crashed from the head of its column, and orders get stuck', a
   await expect(view.getByRole('row').first()).toContainText('money held');
   await page.keyboard.press('k');
   expect(await barriers(page, 'main')).toEqual([]);
+  const state = view.getByRole('gridcell', { name: /money held/ }).first();
+  for (const width of [1920, 1366, 1280, 1100, 390]) {
+    await page.setViewportSize({ width, height: 650 });
+    await expect.poll(() => state.evaluate(clippedTexts), { message: `at ${width} px` }).toEqual([]);
+  }
 });
 
 test('the first break of two-phase commit blocks a trip @slow', async ({ page }) => {
