@@ -15,6 +15,7 @@ import type { Lab, OpenedCard } from '../../scenario/lab/types';
 import { cardSummary } from '../diagram/group-summary';
 import { drawDetail } from './card';
 import { flattenMarks } from './marks';
+import { flawsOfMarks } from './testing/flaws';
 import { detailsAt, detailsRequestOf } from './testing/look';
 
 /** Together these have phones, borrowed details, groups as one card, and arrows through hidden nodes. */
@@ -89,7 +90,8 @@ function flawsOfCards(session: Session, details: DetailsView, lookSec: number): 
     const summaries = nodesOf(session, id).map((one) => viewOfSummary(session.sim, one, session.playheadUs));
     const summary = cardSummary(id, summaries);
     if (!card || !summary) return [];
-    const marks = flattenMarks(drawDetail({ ...CARD, summary: { ...summary, id }, fault: '', details }));
+    const drawn = drawDetail({ ...CARD, summary: { ...summary, id }, fault: '', details });
+    const marks = flattenMarks(drawn);
     const inks = marks.flatMap((mark) =>
       mark.is === 'text' ? mark.ink : [mark.fill, mark.is === 'shape' ? mark.stroke : undefined],
     );
@@ -102,6 +104,7 @@ function flawsOfCards(session: Session, details: DetailsView, lookSec: number): 
     );
     const isLongCutOff = isCut(session, id, id) && lookSec > LAST_FAULT_SEC + 3;
     return [
+      ...flawsOfMarks(drawn, CARD).map((flaw) => `${id}: ${flaw}`),
       ...(isDead(session, id) && (isLit || hasPlaceholder) ? [`${id} is down, and looks active`] : []),
       ...((isDead(session, id) || isLongCutOff) && showsSuccess
         ? [`${id} gets nothing, and shows success`]
@@ -122,7 +125,7 @@ function flawsOfMembers({ model }: Session, { cards }: DetailsView): string[] {
 }
 
 describe.each(labs)('the cards of the lab $id', ({ lab, lesson }) => {
-  it('show no activity of a dead node, nothing across a cut, and no work of another member', async () => {
+  it('show no activity of a dead node, nothing across a cut, no work of another member, and no clipped text', async () => {
     const { opening } = { ...lab, ...lesson?.picture };
     const everyNode = lab.scenario.nodes.map(({ id }): OpenedCard => ({ id }));
     const opened = opening?.opened ?? everyNode;
