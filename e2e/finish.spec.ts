@@ -47,6 +47,19 @@ test('the armed tool announces a whole sentence', async ({ page }) => {
   await expect(hint.getByRole('status')).toMatchAriaSnapshot('- status: Choose a node to isolate it.');
 });
 
+test('stepping by keyboard keeps the focus on the step, and announces each step whole', async ({ page }) => {
+  await openAt(page, 'raft', 5, [3_000_000, 'crash', 's5']);
+  await button(page, 'Step through it').press('Enter');
+  const step = workbench(page).narration.getByRole('paragraph').first();
+  for (let i = 0; i < 3; i++) {
+    await expect(page.getByRole('button', { name: /^(Let time pass|Deliver it)$/ })).toBeFocused();
+    const text = await step.innerText();
+    await expect(page.getByRole('log')).toHaveText(text);
+    await page.keyboard.press('Enter');
+    await expect(step).not.toHaveText(text);
+  }
+});
+
 test('the front page and the stories have one name for each of their main links', async ({ page }) => {
   const names = new Map<string, Set<string>>();
   for (const address of ['/', '/stories/']) {

@@ -56,7 +56,7 @@ const MIN_WAIT_US = 1_000;
 export function StepText({ step: { parts, next, at, request } }: { step: CurrentStep }) {
   const waitUs = next ? next.atUs - at.us : 0;
   return (
-    <div className={styles.step} aria-live="polite">
+    <div className={styles.step}>
       <p className={styles.lastStep}>
         <NarrationText parts={parts} />
       </p>
@@ -86,7 +86,11 @@ function RequestLatency({ sentAtUs }: { sentAtUs: number }) {
 export function StepButton({ step: { next, size }, className }: { step: CurrentStep; className?: string }) {
   if (!next) return null;
   return (
-    <Button className={className} onClick={() => void takeStep(size === 'event' ? 'event' : 'step')}>
+    <Button
+      className={className}
+      data-takes-focus
+      onClick={() => void takeStep(size === 'event' ? 'event' : 'step')}
+    >
       <StepForward size={16} aria-hidden="true" /> {next.letter ? 'Deliver it' : 'Let time pass'}
     </Button>
   );

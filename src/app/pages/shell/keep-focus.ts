@@ -6,7 +6,7 @@
 const FOCUSABLE = 'a[href], button, input, select, textarea, summary, [tabindex="0"]';
 /** The primary button of the page, whatever its current label. */
 const MAIN_BUTTON = '[data-main-button]';
-/** A container that takes the focus itself, because its controls fade out. */
+/** Preferred to the nearest control: the button that takes the next step, or a container whose controls fade out. */
 const TAKES_FOCUS = '[data-takes-focus]';
 /** Skip links. They appear when focused and would cover the top bar, so the focus is never moved to them. */
 const SKIP_LINKS = '[data-skips]';

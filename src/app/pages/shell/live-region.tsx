@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { useHeldNarration } from '../../features/narration/held-narration';
 import { textOf } from '../../features/narration/hold';
+import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 
 const STABLE_MS = 500;
@@ -11,8 +12,10 @@ function wordingOf(text: string): string {
   return text.replace(/\b\d[\d.,]*/g, '#');
 }
 
-/** Empty while a replay takes the narration's place. */
+/** The text of the current step, or else the narration. Empty while a replay takes the narration's place. */
 function shownText(): string {
+  const { step } = useLab.getState();
+  if (step) return [step, step.request?.end].flatMap((one) => (one ? textOf(one) : [])).join(' ');
   const narration = useHeldNarration.getState().held?.narration;
   return narration && !useWhy.getState().replay ? textOf(narration) : '';
 }
@@ -38,7 +41,13 @@ export function LiveRegion() {
       timer = setTimeout(announce, STABLE_MS);
     };
     onChange();
-    const subscriptions = [useHeldNarration.subscribe(onChange), useWhy.subscribe(onChange)];
+    const subscriptions = [
+      useHeldNarration.subscribe(onChange),
+      useWhy.subscribe(onChange),
+      useLab.subscribe((state, before) => {
+        if (state.step !== before.step) onChange();
+      }),
+    ];
     return () => {
       clearTimeout(timer);
       for (const unsubscribe of subscriptions) unsubscribe();
