@@ -1,8 +1,10 @@
 /** The layout of a lab on a narrow screen. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
+import { useMedia } from '../../../ui/use-media';
 import { useSize } from '../../../ui/use-size';
 import { isGuideLeading, useGuide } from '../../state/guide';
+import { useLessonProgress } from '../../state/lesson/store';
 import { ErrorGuard } from '../../state/loading/guard';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { Transport } from '../../features/timeline/transport';
@@ -18,6 +20,7 @@ import { RunBanners } from './run-banners';
 import { Toolbar } from './toolbar';
 import { ClientsRow } from './clients-row';
 import { useSheet, type SheetId } from '../../state/sheet';
+import { useWholeSubject } from './use-whole-subject';
 import styles from './phone.module.css';
 
 const Sheet = lazyComponent('This panel', async () => (await import('./phone-sheet')).Sheet, {
@@ -27,6 +30,8 @@ const Sheet = lazyComponent('This panel', async () => (await import('./phone-she
 
 /** The usual height of the narration with its buttons. */
 const NARRATION_HEIGHT_PX = 180;
+/** As in `phone.module.css`. */
+const STICKY_NARRATION = '(min-height: 540px)';
 /** These sheets leave no room for the faults and the transport. */
 const TALL_SHEETS: readonly (SheetId | null)[] = ['labs', 'charts', 'code'];
 
@@ -58,7 +63,12 @@ function PhoneRun({ line, banner }: { line?: ReactNode; banner?: ReactNode }) {
   const narrationPx = useSize(narration)?.height ?? 0;
   const hasControls = !TALL_SHEETS.includes(openSheet);
   const isFreePlay = !isGuided && line === undefined;
-  const hasClientsRow = isFreePlay && hasControls && diagramPx + NARRATION_HEIGHT_PX > availablePx;
+  const { isOnLesson, next } = useLessonProgress();
+  // A lesson's narration has the numbers, and its subject needs the room.
+  const hasClientsRow =
+    isFreePlay && !isOnLesson && hasControls && diagramPx + NARRATION_HEIGHT_PX > availablePx;
+  const coversSubject = useMedia(STICKY_NARRATION) && isOnLesson && openSheet === null;
+  useWholeSubject(scroller, coversSubject ? narrationPx : null, `${next} ${diagramPx} ${availablePx}`);
   useEffect(() => {
     // When the diagram gets less room, what was tapped must stay in view.
     diagram.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
