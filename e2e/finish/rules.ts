@@ -4,6 +4,7 @@ import { expect } from '../support';
 import { chartFlaws } from './charts';
 import { cardControlFlaws, footerFlaws, rotatedText } from './footer';
 import { typeFlaws, unevenTransport, wrappedLabels } from './shell';
+import { smallTargets } from './targets';
 import { spokenFlaws } from './spoken';
 
 /** Returns what breaks the rule on a paused page, a line each. */
@@ -20,6 +21,7 @@ const RULES: Rule[] = [
   unevenTransport,
   typeFlaws,
   spokenFlaws,
+  smallTargets,
 ];
 
 export async function expectFinish(page: Page): Promise<void> {
