@@ -1,4 +1,5 @@
 /** A write of the user's own to a deposed Raft leader. */
+import { partitionLineFlaws } from './random-user/partition-line';
 import { expect, openAt, test } from './support';
 
 test('a write to a leader that is cut off from all clients stays marked until it is overwritten', async ({
@@ -19,4 +20,17 @@ test('a write to a leader that is cut off from all clients stays marked until it
   await narration.getByRole('button', { name: 'Play on' }).click();
   await expect(narration).toContainText(/Your write x=\d+ was overwritten/);
   await expect(marked).toHaveCount(0);
+});
+
+test('the line of a partition passes behind the card of a write @slow', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openAt(page, 'raft', 5, [3_000_000, 'partition', 's4,s5,c1 | s1,s2,s3,c2']);
+  await page.locator('[data-selects="s5"]').first().click();
+  await page.getByRole('button', { name: 'Write here' }).click();
+  await expect(page.getByRole('button', { name: /^Next message/ })).toBeVisible();
+  expect(await page.evaluate(partitionLineFlaws)).toEqual([]);
+
+  // The check does find a line that is drawn in front.
+  await page.locator('svg:has([data-partition-line])').evaluate(({ style }) => (style.zIndex = '9'));
+  expect(await page.evaluate(partitionLineFlaws)).not.toEqual([]);
 });

@@ -24,7 +24,7 @@ test('the diagram gets its size in each window, and tablets and phones keep the 
   for (const [width, height, diagram] of [
     [1280, 590, { width: 1000, height: 382 }],
     [1366, 650, { width: 1046, height: 398 }],
-    [1440, 790, { width: 1080, height: 514 }],
+    [1440, 790, { width: 1080, height: 538 }],
     [1920, 950, { width: 1460, height: 666 }],
     [1024, 768, { width: 1024, height: 370 }],
     [390, 664, { width: 390 }],

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { boxesOverlap, type Point } from '../geometry';
 import { containsBox, containsPoint, inflateBox } from '../layout/boxes';
-import { placePartitionLabel, segmentsBetween, type Line } from './partition-line';
+import { partitionLineOf, placePartitionLabel, segmentsBetween, type Line } from './partition-line';
 
 const AREA = { x: 0, y: 0, width: 600, height: 400 };
 const [x, y] = [fc.integer({ min: 0, max: AREA.width }), fc.integer({ min: 0, max: AREA.height })];
@@ -60,4 +60,14 @@ it('moves the label from the middle of the line when a link crosses there', () =
   const link = { from: at(100), controlA: at(150), controlB: at(250), to: at(300) };
   expect(placePartitionLabel(line, AREA, [], [])).toMatchObject({ x: 234 });
   expect(placePartitionLabel(line, AREA, [], [link])).toMatchObject({ x: 129 });
+});
+
+it('draws no line when every straight one would cut through a card', () => {
+  const server = (down: number) => ({ x: 400, y: down, width: 300, height: 90 });
+  const balancer = { x: 0, y: 0, width: 350, height: 290 };
+  const boxes = new Map(Object.entries({ lb: balancer, s1: server(0), s2: server(100), s3: server(200) }));
+  const lengthFor = (target: string): number =>
+    lengthOf((partitionLineOf(target, boxes) ?? expect.fail()).line);
+  expect(lengthFor('s1,s2 | lb,s3')).toBe(0);
+  expect(lengthFor('s1,s2,s3 | lb')).toBeGreaterThan(balancer.height);
 });

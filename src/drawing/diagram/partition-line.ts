@@ -46,7 +46,7 @@ export function partitionLineOf(target: string, boxes: ReadonlyMap<string, Box>)
   }
   if (upper.y + upper.height > lower.y)
     return {
-      line: separatingLine(a.map(middleOf), b.map(middleOf)),
+      line: separatingLine(a, b),
       tinted: smallerSide.map((box) => boundsOf([box])),
       isHorizontal: false,
     };
@@ -66,7 +66,8 @@ function boundsOf(side: readonly Box[]): { x: number; y: number; width: number; 
 /**
  * A line between two groups, in the middle of the widest gap between them.
  */
-function separatingLine(a: readonly Point[], b: readonly Point[]): Line {
+function separatingLine(sideA: readonly Box[], sideB: readonly Box[]): Line {
+  const [a, b] = [sideA.map(middleOf), sideB.map(middleOf)];
   const mean = (points: readonly Point[]): Point => ({
     x: points.reduce((sum, point) => sum + point.x, 0) / points.length,
     y: points.reduce((sum, point) => sum + point.y, 0) / points.length,
@@ -82,10 +83,19 @@ function separatingLine(a: readonly Point[], b: readonly Point[]): Line {
   const along = ({ x, y }: Point): number => (x - from.x) * ux + (y - from.y) * uy;
   const midOffset = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
   const middle = { x: from.x + midOffset * ux, y: from.y + midOffset * uy };
+  const lineOf = (reach: number): Line => {
+    const [dx, dy] = [-uy * reach, ux * reach];
+    return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };
+  };
+  const line = lineOf(HALF_LINE_LENGTH);
+  const cutsNode = [...sideA, ...sideB].some((box) => crossing(line, coreOf(box)));
   // If no straight line separates the sides, draw none: it would mislead. The tint and the cut links remain.
-  const reach = gapAt(bestAngle) > MIN_GAP ? HALF_LINE_LENGTH : 0;
-  const [dx, dy] = [-uy * reach, ux * reach];
-  return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };
+  return gapAt(bestAngle) > MIN_GAP && !cutsNode ? line : lineOf(0);
+}
+
+/** A line may graze a box, since the node in it can be a circle. */
+function coreOf(box: Box): Box {
+  return inflateBox(box, -0.3 * Math.min(box.width, box.height));
 }
 
 function pointOnLine({ x1, y1, x2, y2 }: Line, share: number): Point {

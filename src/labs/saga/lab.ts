@@ -222,7 +222,7 @@ export const lab: Lab = {
   opening: { cards: ['web', 'orchestrator', 'app'], isColumn: true, view: { id: 'sagas', share: 0.775 } },
   stepping: { cards: ['orchestrator', 'participants'], view: { id: 'sagas', share: 0.56 } },
   stateMachine: {
-    height: 168,
+    height: 190,
     off: {
       knob: 'orchestrator.compensates',
       status: 'Compensation is off',

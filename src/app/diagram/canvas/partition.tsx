@@ -1,7 +1,5 @@
 /** Network partitions on the canvas: the user sees both sides, and heals the partition with a click. */
 import { useMemo, type ReactNode } from 'react';
-import { useShallow } from 'zustand/react/shallow';
-import { activeClips } from '../../../drawing/diagram/active-clips';
 import {
   partitionLineOf,
   placePartitionLabel,
@@ -12,9 +10,9 @@ import type { Scene } from '../../../drawing/diagram/scene';
 import type { Box, Size } from '../../../drawing/geometry';
 import { classes } from '../../../ui/classes';
 import { controller } from '../../state/run/controller';
-import { useLab } from '../../state/run/store';
 import styles from './canvas.module.css';
 import { usePreviewedTarget } from './previewed-target';
+import { usePartitions } from './use-partitions';
 
 interface PartitionProps {
   /** The nodes that the line separates. */
@@ -27,15 +25,6 @@ interface PartitionProps {
   transform?: readonly [x: number, y: number, zoom: number];
   /** Label the line whatever its direction, and omit the tint. */
   isNamed?: boolean;
-}
-
-/** The sides of each active partition, as in `a,b|c`. */
-export function usePartitions(): string[] {
-  return useLab(
-    useShallow((state) =>
-      activeClips(state).flatMap(({ input }) => (input.action === 'partition' ? input.target : [])),
-    ),
-  );
 }
 
 /**
@@ -90,8 +79,9 @@ function PartitionLine({ target, ...props }: PartitionProps & { target: string }
     const taken = [...boxes.values(), ...obstacles];
     const links = scene.cables.flatMap(({ curves }) => curves);
     const room = { x: 0, y: 0, width: area.width, height: area.height };
-    const label = isHorizontal || isNamed ? placePartitionLabel(line, room, taken, links) : null;
-    return { path: pathOf(segmentsBetween(line, taken)), tinted: isNamed ? [] : tinted, label };
+    const path = pathOf(segmentsBetween(line, taken));
+    const label = path && (isHorizontal || isNamed) ? placePartitionLabel(line, room, taken, links) : null;
+    return { path, tinted: path && isNamed ? [] : tinted, label };
   }, [target, boxes, obstacles, scene, area, isNamed]);
   if (!drawn) return null;
   const { path, tinted, label } = drawn;

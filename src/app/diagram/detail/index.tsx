@@ -14,7 +14,7 @@ import { drawAge, drawDetail, drawPhone, headY } from '../../../drawing/widgets/
 import { flattenMarks, type Mark } from '../../../drawing/widgets/marks';
 import { boxOf } from '../../../drawing/widgets/text';
 import { inflateBox } from '../../../drawing/layout/boxes';
-import { usePartitions } from '../canvas/partition';
+import { usePartitions } from '../canvas/use-partitions';
 import { drawWires } from '../../../drawing/widgets/wires';
 import { playsFast } from '../../state/run/plays-fast';
 import { useLab } from '../../state/run/store';

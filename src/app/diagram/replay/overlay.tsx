@@ -153,6 +153,8 @@ function Request({
   const at = isOnWire
     ? travelled(currentLeg).at(-1)
     : card && { x: card.x + card.width / 2, y: Math.max(LABEL_TOP_PX, card.y - 3) };
+  // The card of the clients can be too small for the label.
+  const isAtClient = result && !isOnWire && card === boxes.get(captions[0]?.node ?? '');
   const lossPoints = startedLegs.flatMap(({ isLost, toUs, points }) =>
     isLost && toUs <= atUs ? points.slice(-1) : [],
   );
@@ -167,7 +169,7 @@ function Request({
           d={lossPoints.map((point) => `${pathOf([point])}m-7,-7l14,14m0,-14l-14,14`).join('')}
         />
       </svg>
-      {at && (
+      {at && !isAtClient && (
         <span
           className={classes(styles.request, isOnWire && styles.onWire)}
           style={{ left: at.x, top: at.y }}
