@@ -57,9 +57,10 @@ function PhoneRun({ line, banner }: { line?: ReactNode; banner?: ReactNode }) {
   const openSheet = useSheet((state) => state.open);
   const scroller = useRef<HTMLDivElement>(null);
   const diagram = useRef<HTMLDivElement>(null);
+  const footer = useRef<HTMLDivElement>(null);
   const narration = useRef<HTMLDivElement>(null);
   const availablePx = useSize(scroller)?.height ?? Infinity;
-  const diagramPx = useSize(diagram)?.height ?? 0;
+  const diagramPx = (useSize(diagram)?.height ?? 0) + (useSize(footer)?.height ?? 0);
   const narrationPx = useSize(narration)?.height ?? 0;
   const hasControls = !TALL_SHEETS.includes(openSheet);
   const isFreePlay = !isGuided && line === undefined;
@@ -88,7 +89,7 @@ function PhoneRun({ line, banner }: { line?: ReactNode; banner?: ReactNode }) {
         <div ref={diagram} className={styles.diagram}>
           <ViewArea />
         </div>
-        <div className={styles.footer}>
+        <div ref={footer} className={styles.footer}>
           <ViewFooter />
         </div>
         <div className={styles.settings}>
