@@ -53,6 +53,14 @@ import { boxesOf, overflowOf, useDiagram } from './use-diagram';
 
 const nodeTypes = { card: NodeCard };
 const edgeTypes = { link: LinkEdgeView };
+/** The page has its own shortcuts. */
+const NO_KEYS = {
+  deleteKeyCode: null,
+  selectionKeyCode: null,
+  multiSelectionKeyCode: null,
+  panActivationKeyCode: null,
+  zoomActivationKeyCode: null,
+};
 /** A click selects a message within this distance, in pixels of the screen. */
 const MESSAGE_HIT_RADIUS = 14;
 
@@ -173,11 +181,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           nodesFocusable={isCurrentRun}
           edgesFocusable={isCurrentRun}
           nodeDragThreshold={4}
-          deleteKeyCode={null}
-          selectionKeyCode={null}
-          multiSelectionKeyCode={null}
-          panActivationKeyCode={null}
-          zoomActivationKeyCode={null}
+          {...NO_KEYS}
           zoomOnDoubleClick={false}
           onNodeDoubleClick={(_, { id }) => {
             if (opens) toggleCard(id);
