@@ -12,7 +12,7 @@ import { Empty, KeyList, Loading } from '../frame';
 import { viewTitle } from '../titles';
 import styles from './follow-plane.module.css';
 
-const MARGIN = { left: 62, right: 20, top: 8, foot: 38 };
+const MARGIN = { left: 62, right: 20, top: 28, foot: 38 };
 
 export function View() {
   const snapshots = useViewData<FollowPlane>('follow-plane', null);
@@ -96,7 +96,7 @@ function ScatterPlot({ picture: { follows, pullCost }, size }: { picture: Follow
       <text x={(MARGIN.left + right) / 2} y={size.height - 4} textAnchor="middle">
         How often the author posts
       </text>
-      <text transform={`translate(13 ${bottom / 2}) rotate(-90)`} textAnchor="middle">
+      <text x={12} y={13}>
         How often the reader reads
       </text>
       <path
