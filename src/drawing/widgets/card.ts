@@ -100,7 +100,7 @@ function headerOnTop({ id, state, stateStyle, said, chip }: Header, size: Size):
   if (
     stateMarks.length === 0 &&
     state !== '' &&
-    (stateStyle.isBold || size.height >= 2.5 * SHORT_CARD.height)
+    (stateStyle.isBold || size.height >= 2.4 * SHORT_CARD.height)
   ) {
     marks.push(...fitText([state], { x: PAD, y: contentTop + 5 }, size.width - 2 * PAD, stateStyle));
     contentTop += 20;

@@ -13,7 +13,7 @@ const STYLES: Readonly<Record<Strip['is'], readonly [Paint, Ink]>> = {
   costs: [{ stroke: 'warn', fill: 'warn2' }, 'warn'],
 };
 /** The strip is omitted if less height than this is available. */
-const MIN_HEIGHT = 104;
+const MIN_HEIGHT = 92;
 
 /** Returns the marks of the strip, and the box that remains above it. */
 export function withStrip(strip: Strip | undefined, room: Box): [Mark[], Box] {

@@ -80,7 +80,7 @@ function remarkMarks(
 ): Mark[] {
   const weight = criterion?.is === 'turns' ? criterion.weight : undefined;
   const noteY = y + Math.max(thick, 28) / 2 + 13;
-  const hasRoom = pitch >= (weight === undefined ? 54 : 66) && noteY + 8 <= height;
+  const hasRoom = pitch >= (weight === undefined ? 50 : 66) && noteY + 8 <= height;
   // Why a server gets no requests must stay in sight, and its stream is empty.
   const isOnStream = !hasRoom && share === null;
   const at = isOnStream ? { x: labelX - 4, y } : { x: width, y: noteY };

@@ -138,7 +138,7 @@ function draw(data: Crowd, context: DrawContext<Crowd>): Mark[] {
   const isLow = height < 130 && width >= 420;
   const lines = Math.min(
     Math.max(...peers.map((one) => one.parts.length)),
-    Math.floor(height / (isLow ? LINE_HEIGHT : (data.isSquare ? 2 : 3) * LINE_HEIGHT)) || 1,
+    Math.floor(height / (isLow ? LINE_HEIGHT : (data.isSquare ? 1.75 : 3) * LINE_HEIGHT)) || 1,
   );
   const legendParts = parts.filter(({ count }, i) => count > 0 || i === 0).slice(-lines);
   const [left, top] = isLow ? [Math.max(160, Math.min(280, width / 2.2)), 0] : [0, lines * LINE_HEIGHT + 4];

@@ -26,7 +26,7 @@ import { tableMarks } from './table';
 type Gates = WidgetData<'gates'>;
 type Lane = Gates['lanes'][number];
 
-const LANE = { least: 26, withPill: 46, most: 120 };
+const LANE = { least: 26, withPill: 42, most: 120 };
 const SENDER_STYLE: TextStyle = { size: 15, isBold: true };
 const PILL: TextStyle = { size: 14, ink: 'on-acc', isBold: true, align: 'middle' };
 /** From this width on, a lane shows what its sender carries. */
@@ -110,9 +110,10 @@ function senderMarks(senderLane: Lane, ink: Ink, grid: Grid): Mark[] {
 
 /** Draws the outcome at the end of a lane. */
 function endMarks(ends: readonly string[], x: number, ink: Ink, { width, lane }: Grid): Mark[] {
-  const textStyle: TextStyle = { size: width >= LARGE_FROM ? 18 : 15, ink, isBold: true };
+  const size = width >= LARGE_FROM ? 18 : 15;
+  const textStyle: TextStyle = { size, ink, isBold: true };
   for (const words of ends) {
-    const lines = paragraph(words, { x, y: 0 }, width - x, lane >= 44 ? 2 : 1, textStyle);
+    const lines = paragraph(words, { x, y: 0 }, width - x, lane >= 2 * (size + 3) ? 2 : 1, textStyle);
     if (lines.length > 0) return lines.map((one) => ({ ...one, y: one.y - (lines.length - 1) * 10 }));
   }
   return [];

@@ -18,6 +18,8 @@ const VALUE_HEIGHT = 34;
 const PLACEHOLDER_HEIGHT = 54;
 /** Below this widget height, rows are shorter. */
 const TALL_FROM = 370;
+/** Below this widget height, the steps above and below the entries are shorter too. */
+const SHORT_BELOW = 200;
 /** In a list of few entries, rows grow up to this height, at which the font is larger. */
 const LARGE_ROW_HEIGHT = 62;
 
@@ -144,7 +146,7 @@ function disabledMarks({ name, says }: NonNullable<List['off']>, bounds: Box): M
 }
 
 export function drawList(list: List, size: Size): Mark[] {
-  const [row, step] = size.height < TALL_FROM ? [ROW_HEIGHT, 40] : [38, 46];
+  const [row, step] = size.height < TALL_FROM ? [ROW_HEIGHT, size.height < SHORT_BELOW ? 36 : 40] : [38, 46];
   const free = {
     x: RING_OFFSET,
     y: RING_OFFSET,

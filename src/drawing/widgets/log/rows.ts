@@ -28,7 +28,7 @@ interface Grid {
 
 const GAP = 7;
 const NOTE_HEIGHT = 26;
-const HEIGHT = { least: 24, most: 44 };
+const HEIGHT = { least: 24, aboveNote: 20, most: 44 };
 const VALUE_WIDTH = 72;
 const NAME: TextStyle = { size: 14, ink: 'ink', isBold: true };
 /** Below this width, cells are smaller. */
@@ -151,7 +151,7 @@ function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, heigh
           text(String(count), { x, y: y - 6 }, { ...textStyle, isBold: true }),
           text('more', { x, y: y + 6 }, textStyle),
         ]
-      : [text('…', { x, y }, textStyle)];
+      : fitText([`${count} more`, `+${count}`, '…'], { x, y }, cell - 4, textStyle);
   return [...(body?.marks ?? []), ...words];
 }
 
@@ -260,7 +260,7 @@ export function drawRows(log: Rows, context: DrawContext<WidgetData<'log'>>): Ma
   const rows = log.rows.slice(0, Math.max(1, Math.floor(context.height / HEIGHT.least)));
   const pitch = context.height / rows.length;
   // Space for a note is always reserved, so that nothing shifts when one appears.
-  const noteHeight = pitch - RING_OFFSET - NOTE_HEIGHT >= HEIGHT.least ? NOTE_HEIGHT : RING_OFFSET;
+  const noteHeight = pitch - RING_OFFSET - NOTE_HEIGHT >= HEIGHT.aboveNote ? NOTE_HEIGHT : RING_OFFSET;
   const padding = rows.length > 1 && pitch - RING_OFFSET - noteHeight >= HEIGHT.least + 10 ? 5 : 0;
   const height = Math.min(HEIGHT.most, pitch - RING_OFFSET - noteHeight - padding);
   if (height < 14) return [];

@@ -11,7 +11,7 @@ import { drawItem, inkOf, type Item } from './items';
 
 type Screen = WidgetData<'screen'>;
 
-const GAP = 7;
+const GAP = 6;
 const PAD = 13;
 /** `least` is the minimum height for a whole phone. `caption` and `line` are the heights of the texts below it. */
 const PHONE = { width: 240, least: 220, caption: 24, line: 15 };
@@ -55,7 +55,7 @@ function screenMarks({ title, status, items, verdict, past }: Screen, { x, y, wi
   const content = [
     ...fitText([title], { x: left, y: y + 46 }, room - reservedWidth, { size: 16, ink: 'ink', isBold: true }),
     ...(status ? [text(status, { x: left + room, y: y + 46 }, statusStyle)] : []),
-    ...itemsMarks(items, { x: left, y: y + 64, width: room, height: bottom - y - 64 - 6 }),
+    ...itemsMarks(items, { x: left, y: y + 60, width: room, height: bottom - y - 60 - 4 }),
     ...lines.map((one) => ({ ...one, y: one.y + bottom + 8 })),
   ];
   return [

@@ -17,6 +17,7 @@ type WorkerPool = WidgetData<'seats'>;
 
 /** Below this height the widget is drawn as a single row. */
 const MIN_FULL_HEIGHT = 100;
+const MIN_HEIGHT_FOR_ROW_TITLE = 46;
 const MIN_HEIGHT_FOR_LEGEND = 180;
 /** The height reserved for a note below the workers. */
 const NOTE_HEIGHT = 28;
@@ -53,7 +54,7 @@ const hasQueue = ({ queue, note }: WorkerPool): boolean => queue.limit !== 0 || 
 
 function drawRow(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
   const [{ queue }, { width, height }] = [data, context];
-  const top = height >= 54 ? 22 : 0;
+  const top = height >= MIN_HEIGHT_FOR_ROW_TITLE ? 22 : 0;
   const grid = gridOf(
     data,
     {
