@@ -55,7 +55,7 @@ test('after the crash of the leader, the steps show both phases of Paxos with th
   await expect(count).toContainText('has received 1 of 3 promises');
   await expect(board.locator('[data-next]')).toHaveCount(1);
 
-  const line = page.locator('div:has(> p > b:text-is("Next"))');
+  const line = page.locator('[data-step-text]');
   const texts: string[] = [];
   for (let presses = 0; presses < 25; presses++) {
     const now = (await line.textContent()) ?? '';

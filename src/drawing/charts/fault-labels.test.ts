@@ -5,6 +5,7 @@ import { freePlays } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
 import { everyNth, takesAll } from '../../labs/testing/sample';
 import type { Fault } from './chart';
+import { placeFaultLabels } from './fault-labels';
 import { Labels } from './labels';
 import { layoutChart, type ChartStyle } from './layout';
 import { rowOf, type Row } from './row';
@@ -47,6 +48,20 @@ function expectClearLabels({ first: [chart], frame }: Row, style: ChartStyle): v
     text,
   ).toEqual([]);
 }
+
+it('gives two close faults a label each, which touches its line', () => {
+  const labels = new Labels(12);
+  const faults = [
+    { words: 'Partition s1 and s2', x: 150 },
+    { words: 'Heal everything', x: 215 },
+  ];
+  const placed = placeFaultLabels(faults, [0, 290], labels);
+  expect(placed.map(({ text }) => text)).toEqual(faults.map(({ words }) => words));
+  for (const [i, { text, x }] of placed.entries()) {
+    expect(x).toBeLessThanOrEqual(faults[i].x + 4);
+    expect(x + labels.widthOf(text)).toBeGreaterThanOrEqual(faults[i].x - 4);
+  }
+});
 
 describe.each(everyNth(labs, 4, 2))('the labels of faults in $id', ({ lab, lesson }) => {
   it.each(freePlays(lab, [1, 4], takesAll ? 6 : 2).map((inputs) => ({ inputs })))(

@@ -41,8 +41,27 @@ function textsThatFit(faults: readonly MarkedFault[], width: number, labels: Lab
   return [{ text: labels.shortened(list, width), x: 0 }];
 }
 
+/** Moves labels to the left until they are apart. Null if one would leave its line, or the room. */
+function placeApart(
+  texts: readonly PlacedText[],
+  [left, right]: Extent,
+  labels: Labels,
+): PlacedText[] | null {
+  const placed: PlacedText[] = [];
+  let end = right;
+  for (const { text, x: lineX } of texts.toReversed()) {
+    const width = labels.widthOf(text);
+    const x = Math.min(Math.max(left, lineX + GAP.line), end - width);
+    if (x < left || x + width < lineX - GAP.line) return null;
+    placed.unshift({ text, x });
+    end = x - GAP.labels;
+  }
+  return placed;
+}
+
 /**
- * Each label begins at its fault's line. Labels that would collide form a list, in the order of their lines.
+ * Each label begins at its fault's line, or moves left along it to make room for the next. Where that is not enough,
+ * labels that would collide form a list, in the order of their lines.
  * @param faults in order of time
  */
 export function placeFaultLabels(
@@ -50,12 +69,15 @@ export function placeFaultLabels(
   [left, right]: Extent,
   labels: Labels,
 ): PlacedText[] {
+  const texts = textsThatFit(faults, right - left, labels);
+  const apart = placeApart(texts, [left, right], labels);
+  if (apart) return apart;
   const placed: PlacedText[] = [];
   const within = ({ text, x }: PlacedText): PlacedText => ({
     text,
     x: Math.max(left, Math.min(x, right - labels.widthOf(text))),
   });
-  for (const { text, x } of textsThatFit(faults, right - left, labels)) {
+  for (const { text, x } of texts) {
     let next = within({ text, x: x + GAP.line });
     let last = placed.at(-1);
     while (last && last.x + labels.widthOf(last.text) + GAP.labels > next.x) {

@@ -56,7 +56,7 @@ const MIN_WAIT_US = 1_000;
 export function StepText({ step: { parts, next, at, request } }: { step: CurrentStep }) {
   const waitUs = next ? next.atUs - at.us : 0;
   return (
-    <div className={styles.step}>
+    <div className={styles.step} data-step-text>
       <p className={styles.lastStep}>
         <NarrationText parts={parts} />
       </p>
