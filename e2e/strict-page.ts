@@ -7,7 +7,12 @@ let shared: Page | undefined;
 /** A page as if nobody had been there. */
 async function wipe(page: Page, origin = ''): Promise<void> {
   await page.goto('about:blank');
-  await page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion: 'no-preference' });
+  await page.emulateMedia({
+    media: null,
+    colorScheme: 'light',
+    forcedColors: 'none',
+    reducedMotion: 'no-preference',
+  });
   const session = await page.context().newCDPSession(page);
   await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'local_storage,indexeddb' });
   await session.detach();

@@ -214,7 +214,7 @@ if (REDO_PICTURES)
     const page = await browser.newPage({
       baseURL,
       colorScheme: 'dark',
-      viewport: { width: 1366, height: 740 },
+      viewport: { width: 1366, height: 772 },
     });
     const shell = workbench(page);
     const frames: Buffer[] = [];

@@ -57,6 +57,11 @@ function pathOf(segments: readonly Line[]): string {
   return segments.map(({ x1, y1, x2, y2 }) => `M${[x1, y1].join()}L${[x2, y2].join()}`).join('');
 }
 
+/** The place of *Show internals*, which stands out over a card's upper edge. As in `node-card.module.css`. */
+function cornerButtonOf({ x, y, width }: Box): Box {
+  return { x: x + width - 24, y: y - 11, width: 24, height: 24 };
+}
+
 interface LayerProps extends Pick<PartitionProps, 'transform'> {
   isBehind?: boolean;
   children: ReactNode;
@@ -81,10 +86,11 @@ function PartitionLine({ target, ...props }: PartitionProps & { target: string }
     const room = { x: 0, y: 0, width: area.width, height: area.height };
     const path = pathOf(segmentsBetween(line, taken));
     const label = path && (isHorizontal || isNamed) ? placePartitionLabel(line, room, taken, links) : null;
-    return { path, tinted: path && isNamed ? [] : tinted, label };
+    const clickable = pathOf(segmentsBetween(line, [...taken, ...[...boxes.values()].map(cornerButtonOf)]));
+    return { path, clickable, tinted: path && isNamed ? [] : tinted, label };
   }, [target, boxes, obstacles, scene, area, isNamed]);
   if (!drawn) return null;
-  const { path, tinted, label } = drawn;
+  const { path, clickable, tinted, label } = drawn;
   const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
   return (
     <>
@@ -111,7 +117,7 @@ function PartitionLine({ target, ...props }: PartitionProps & { target: string }
         )}
         <path
           className={styles.partitionHit}
-          d={path}
+          d={clickable}
           role="button"
           tabIndex={0}
           aria-label={`Heal the partition ${target}`}

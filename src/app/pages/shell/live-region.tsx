@@ -14,10 +14,11 @@ function wordingOf(text: string): string {
 
 /** The text of the current step, or else the narration. Empty while a replay takes the narration's place. */
 function shownText(): string {
+  if (useWhy.getState().replay) return '';
   const { step } = useLab.getState();
   if (step) return [step, step.request?.end].flatMap((one) => (one ? textOf(one) : [])).join(' ');
   const narration = useHeldNarration.getState().held?.narration;
-  return narration && !useWhy.getState().replay ? textOf(narration) : '';
+  return narration ? textOf(narration) : '';
 }
 
 /** Announces the narration once its wording is stable. Of a text that has grown, it announces only the new part. */
