@@ -8,6 +8,7 @@ import {
 } from '../../../drawing/diagram/partition-line';
 import type { Scene } from '../../../drawing/diagram/scene';
 import type { Box, Size } from '../../../drawing/geometry';
+import { inflateBox } from '../../../drawing/layout/boxes';
 import { classes } from '../../../ui/classes';
 import { controller } from '../../state/run/controller';
 import styles from './canvas.module.css';
@@ -57,9 +58,9 @@ function pathOf(segments: readonly Line[]): string {
   return segments.map(({ x1, y1, x2, y2 }) => `M${[x1, y1].join()}L${[x2, y2].join()}`).join('');
 }
 
-/** The place of *Show internals*, which stands out over a card's upper edge. As in `node-card.module.css`. */
+/** The place of *Show internals*, which stands out over a card's upper edge, with a margin. See `node-card.module.css`. */
 function cornerButtonOf({ x, y, width }: Box): Box {
-  return { x: x + width - 24, y: y - 11, width: 24, height: 24 };
+  return inflateBox({ x: x + width - 24, y: y - 11, width: 24, height: 24 }, 2);
 }
 
 interface LayerProps extends Pick<PartitionProps, 'transform'> {
