@@ -49,7 +49,7 @@ describe.each(everyNth(await labsWithChoices(), 4))('the lab $id', ({ lab, lesso
       const drawn = { ...lab, opening: diagramOf(lab, lesson, knobReaderOf(session), variant.id) };
       const times = LOOKS_SEC.map((sec) => Math.round(sec * lab.scenario.pace * US_PER_S));
       const playback = { name: variant.id, lab: drawn, session, times };
-      const snapshots = await snapshotsOf(playback, [SPACES['1440×790'], SPACES['1280×590'], SPACES.phone]);
+      const snapshots = await snapshotsOf(playback, [SPACES['1366×650'], SPACES['1280×590'], SPACES.phone]);
       const { still } = await stillAt(drawn, session, 'wide');
       const found = snapshots.flat().flatMap(({ cards, links }) => [
         ...flawsOf('links', links),

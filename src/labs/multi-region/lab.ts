@@ -95,6 +95,7 @@ export const lab: Lab = {
     { target: 'regions.backupEveryMs', range: [1000, 60_000], section: 'Data' },
     {
       target: 'users.ratePerSec',
+      title: 'Traffic',
       range: [1, 200],
       section: 'Traffic',
     },
