@@ -1,14 +1,21 @@
 /** On touch screens: targets are large enough, and the narration leaves the subject of a lesson whole. */
 import type { Locator } from '@playwright/test';
 import { smallTargets } from './finish/targets';
-import { expect, node, openLab, press, setSpeed, test, testedLabs, workbench } from './support';
+import { expect, node, openLab, press, setSpeed, test as base, testedLabs, workbench } from './support';
 
 const PHONE = { width: 390, height: 664 };
 const TABLET = { width: 1180, height: 820 };
 /** Between them they have a ring with logs, expanded cards, a switch and a slider. */
 const SAMPLE = ['raft', 'chat', 'retries', 'load-balancing'];
 
-test.use({ viewport: PHONE, hasTouch: true });
+/** The page that other tests share has a mouse. */
+const test = base.extend({
+  page: async ({ browser, baseURL }, run) => {
+    const page = await browser.newPage({ baseURL, viewport: PHONE, hasTouch: true });
+    await run(page);
+    await page.close();
+  },
+});
 
 for (const id of testedLabs.filter((one) => SAMPLE.includes(one))) {
   test(`the targets of ${id} are 44 px on a touch screen${id === 'raft' ? '' : ' @slow'}`, async ({
@@ -36,14 +43,11 @@ for (const id of testedLabs.filter((one) => SAMPLE.includes(one))) {
 }
 
 /** Tells whether a node lies between the faults and the narration. */
-function isWhole(subject: Locator): Promise<boolean> {
-  return subject.evaluate((element) => {
-    const { left, right, top, bottom } = element.getBoundingClientRect();
-    const main = element.closest('main');
-    return [top + 1, bottom - 1].every((y) =>
-      main?.contains(document.elementFromPoint((left + right) / 2, y)),
-    );
-  });
+async function isWhole(subject: Locator): Promise<boolean> {
+  const { faults, narration } = workbench(subject.page());
+  const [above, box, below] = await Promise.all([faults, subject, narration].map((one) => one.boundingBox()));
+  if (!above || !box || !below) return false;
+  return box.y >= above.y + above.height && box.y + box.height <= below.y;
 }
 
 const SUBJECTS = { retries: ['api'], raft: ['s1', 's2', 's3', 's4', 's5'] };
