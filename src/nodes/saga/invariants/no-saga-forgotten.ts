@@ -1,4 +1,4 @@
-import { defineInvariant, US_PER_MS, type SeenWorld, type Work } from '../../../kernel/index';
+import { defineInvariant, US_PER_MS, type Message, type SeenWorld, type Work } from '../../../kernel/index';
 import type { Books, Holding } from '../../../patterns/saga/index';
 import { counted } from '../../wording/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../toolkit/checks/trail';
@@ -8,11 +8,12 @@ interface Memo {
   /** The time since which there is no problem; −1 while there is one. */
   quietSinceUs: number;
   open: number;
-  /**
-   * Open orders that are in no list, and orders that have just changed. An order in a list stays there until it
-   * continues. There may be thousands of these, so they are not checked at every event.
-   */
-  watched: Set<number>;
+  /** Orders that may have lost their owner since the last check. Thousands can be open, so only these are checked. */
+  changed: Set<number>;
+  /** The current event delivers a response. Its order is checked at the next event of another kind. */
+  isReply: boolean;
+  /** No open order outside the lists is older than this. */
+  oldestUs: number;
   /** For each orchestrator, by index, the number of ended sagas at the last check. */
   ended: Map<number, number>;
   broken: string;
@@ -25,43 +26,67 @@ export const invariant = defineInvariant<Memo>({
   title: 'No saga is forgotten',
   explain:
     'For every open order there is an orchestrator that drives it, an event that is still to be sent, or an escalation for manual intervention. When faults have ended, the order finishes in time.',
-  on: ['work', 'node', 'input'],
+  on: ['work', 'node', 'input', 'reply'],
   init: () => ({
     quietSinceUs: 0,
     open: 0,
-    watched: new Set<number>(),
+    changed: new Set<number>(),
+    isReply: false,
+    oldestUs: 0,
     ended: new Map<number, number>(),
     trail: createTrail(),
   }),
-  observe: ({ watched }, { kind, node, subject }, world) => {
-    if (kind !== 'work' || orchestratorOf(world.nodes[node]) === null) return;
-    watched.add(Number(((subject as Work).data as { saga?: number } | null)?.saga));
+  observe: (memo, { kind, node, subject }, world) => {
+    memo.isReply = kind === 'deliver';
+    // An acknowledgement removes an event from its outbox.
+    if (memo.isReply) memo.changed.add((subject as Message).request);
+    else if (kind === 'work' && orchestratorOf(world.nodes[node]) !== null)
+      memo.changed.add(Number(((subject as Work).data as { saga?: number } | null)?.saga));
   },
   check: (memo, world, only) => {
+    if (memo.isReply) return;
     watchQuiet(memo, world);
     const books = world.nodes.flatMap((node) =>
       node.params.role === 'orders' ? (diskOf(node)?.books ?? []) : [],
     );
     memo.open = books.reduce((sum, { held }) => sum + held.size, 0);
-    if (memo.broken !== '') return;
-    noteChanged(memo, world, books, only < 0);
-    const judge = judgeIn(world, memo.quietSinceUs);
-    if (hasForgotten(memo, books, judge)) memo.broken = firstProblem(memo, books, judge);
+    if (memo.broken === '') checkOrders(memo, world, books, only < 0);
+    memo.changed.clear();
   },
   blames,
   holds: ({ open }) => `${counted(open, 'order is', 'orders are')} open, each with an owner.`,
 });
 
-/** @param all whether any order may have changed */
-function noteChanged(memo: Memo, world: SeenWorld, books: readonly Books[], all: boolean): void {
-  for (const { held, changed } of books) {
-    memo.watched.add(changed);
-    if (all) for (const saga of held) memo.watched.add(saga);
-  }
+/** @param all whether any order may have changed, whatever events were observed */
+function checkOrders(memo: Memo, world: SeenWorld, books: readonly Books[], all: boolean): void {
+  const { quietSinceUs } = memo;
+  const mostUs = patienceUs(world);
+  const isLate = (sinceUs: number): boolean =>
+    quietSinceUs >= 0 && world.nowUs - Math.max(sinceUs, quietSinceUs) > mostUs;
+  const handOf = handsIn(world);
+  const judge: Judge = ({ saga, choreographed, reservedAtUs }) => {
+    const hand = handOf(saga, choreographed);
+    if (hand === 'list') return '';
+    memo.oldestUs = Math.min(memo.oldestUs, reservedAtUs);
+    if (isLate(reservedAtUs) && !isOnList(world, saga))
+      return `Order ${saga} is open long after the last fault has ended.`;
+    return hand === 'nobody' ? `Order ${saga} is open, and nobody drives it.` : '';
+  };
+  noteChanged(memo, world, books);
+  if (!all && !isLate(memo.oldestUs) && !hasForgotten(memo, books, judge)) return;
+  memo.oldestUs = world.nowUs;
+  memo.broken = firstProblem(memo, books, judge);
+}
+
+/** Checks an open order. @returns the problem in words; empty for none */
+type Judge = (holding: Holding) => string;
+
+function noteChanged(memo: Memo, world: SeenWorld, books: readonly Books[]): void {
+  for (const { changed } of books) memo.changed.add(changed);
   for (const node of world.nodes) {
     const ended = orchestratorOf(node)?.ended;
     if (ended === undefined) continue;
-    for (let i = memo.ended.get(node.index) ?? 0; i < ended.length; i++) memo.watched.add(ended.items[i].id);
+    for (let i = memo.ended.get(node.index) ?? 0; i < ended.length; i++) memo.changed.add(ended.items[i].id);
     memo.ended.set(node.index, ended.length);
   }
 }
@@ -73,7 +98,7 @@ function firstProblem(memo: Memo, books: readonly Books[], judge: Judge): string
       const holding = holdings.get(saga);
       if (holding === undefined) continue;
       const says = judge(holding);
-      if (says === '' || says === ON_LIST) continue;
+      if (says === '') continue;
       blameTimes(memo.trail, holding.reservedAtUs);
       return says;
     }
@@ -86,33 +111,12 @@ function openIn(books: readonly Books[], saga: number): Holding | undefined {
   return books.find(({ held }) => held.has(saga))?.holdings.get(saga);
 }
 
-/** Checks the watched orders, and stops watching those that are in a list. @returns whether one was forgotten */
-function hasForgotten({ watched }: Memo, books: readonly Books[], judge: Judge): boolean {
-  for (const saga of watched) {
+function hasForgotten({ changed }: Memo, books: readonly Books[], judge: Judge): boolean {
+  for (const saga of changed) {
     const holding = openIn(books, saga);
-    const says = holding === undefined ? ON_LIST : judge(holding);
-    if (says === ON_LIST) watched.delete(saga);
-    else if (says !== '') return true;
+    if (holding !== undefined && judge(holding) !== '') return true;
   }
   return false;
-}
-
-const ON_LIST = 'on a list';
-
-/** Checks an open order. @returns the problem in words; empty for none, and ON_LIST when the order is in a list */
-type Judge = (holding: Holding) => string;
-
-function judgeIn(world: SeenWorld, quietSinceUs: number): Judge {
-  const handOf = handsIn(world);
-  const mostUs = patienceUs(world);
-  return ({ saga, choreographed, reservedAtUs }) => {
-    const hand = handOf(saga, choreographed);
-    if (hand === 'list') return ON_LIST;
-    const sinceUs = Math.max(reservedAtUs, quietSinceUs);
-    if (quietSinceUs >= 0 && world.nowUs - sinceUs > mostUs && !isOnList(world, saga))
-      return `Order ${saga} is open long after the last fault has ended.`;
-    return hand === 'nobody' ? `Order ${saga} is open, and nobody drives it.` : '';
-  };
 }
 
 function watchQuiet(memo: Memo, { clips, nodes, nowUs }: SeenWorld): void {

@@ -70,7 +70,7 @@ describe('a world that was tampered with', () => {
     const memo = noSagaForgotten.init();
     expect(noSagaForgotten.check(memo, world, -1)).toBe(true);
     world.nowUs += 3_600_000_000;
-    expect(noSagaForgotten.check(memo, world, -1)).toBe(false);
+    expect(noSagaForgotten.check(memo, world, nodeOf(world, 'shipping')?.index ?? -1)).toBe(false);
     expect(noSagaForgotten.says(memo)).toMatch(/^Order \d+ is open long after the last fault has ended\.$/);
   });
 
@@ -119,6 +119,7 @@ describe('sagas that need a person', { timeout: 60_000 }, () => {
   const mistakes = someOf(
     [
       ['participants.remembersUndo', false],
+      ['participants.compensates', false],
       ['orchestrator.fireAndForget', true],
       ['orchestrator.memoryOnly', true],
       ['orchestrator.undoOrder', 'atOnce'],
@@ -133,6 +134,9 @@ describe('sagas that need a person', { timeout: 60_000 }, () => {
       '4s..5s crash orchestrator',
       '5s..8s duplicate orchestrator<->shipping 50%',
       '6s..9s pause inventory',
+      '3s..7s crash broker',
+      '1s..7s spike app 10',
+      '9s do broker retry',
       '8s do orchestrator retry',
       '9s set participants.stuckRatio 0',
       '10s do orchestrator retry',

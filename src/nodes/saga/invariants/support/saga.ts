@@ -5,6 +5,7 @@
 import { diskOf as onDisk, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import { ORDER_SAGA, type Books, type HoldingState, type SagaNews } from '../../../../patterns/saga/index';
 import { eventStoreOf, SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from '../../kinds';
+import type { EventStore } from '../../outbox';
 import type { OrchestratorState } from '../../saga-orchestrator/state';
 import type { ParticipantState } from '../../saga-participant/state';
 
@@ -58,16 +59,32 @@ export function standingSteps(books: ReadonlyMap<string, Books>, saga: number): 
 /** The place where an open order is: at a node that continues it, in a list for a person, or nowhere. */
 export type Hand = 'somebody' | 'list' | 'nobody';
 
+/** An order that has just changed has its event among so many newest ones of a store. */
+const NEWEST = 16;
+
+/** Returns a function that tells whether an order has an event in an outbox. It seldom has to read a whole backlog. */
+function sentIn(stores: readonly Readonly<EventStore>[]): (saga: number) => boolean {
+  let sent: Set<number> | null = null;
+  return (saga) => {
+    if (sent !== null) return sent.has(saga);
+    for (const { outbox, lastEvent } of stores)
+      for (let id = lastEvent; id > lastEvent - NEWEST; id--)
+        if (outbox.get(id)?.news.saga === saga) return true;
+    sent = new Set();
+    for (const { outbox } of stores) for (const { news } of outbox.values()) sent.add(news.saga);
+    return sent.has(saga);
+  };
+}
+
 /** Returns a function that finds the place of an open order in this world. */
 export function handsIn(world: SeenWorld): (saga: number, choreographed: boolean) => Hand {
   const disks = world.nodes.flatMap((node) => eventStoreOf(node) ?? []);
   const orchestrators = world.nodes.flatMap((node) => orchestratorOf(node) ?? []);
-  const sent = new Set<number>();
-  for (const { outbox } of disks) for (const { news } of outbox.values()) sent.add(news.saga);
+  const isSent = sentIn(disks);
   let parked: Set<number> | null = null;
   return (saga, choreographed) => {
     if (choreographed) {
-      if (sent.has(saga)) return 'somebody';
+      if (isSent(saga)) return 'somebody';
       parked ??= new Set(disks.flatMap((disk) => disk.parked.map(({ news }) => news.saga)));
       return parked.has(saga) ? 'list' : 'nobody';
     }
@@ -92,10 +109,11 @@ export function listedOrders(world: SeenWorld, among: ReadonlySet<number> | null
   const wanted = new Set(among === null ? open : [...among].filter((saga) => open.has(saga)));
   if (wanted.size === 0) return lists;
   const disks = world.nodes.flatMap((node) => eventStoreOf(node) ?? []);
-  for (const { outbox } of disks) for (const { news } of outbox.values()) wanted.delete(news.saga);
+  const isSent = sentIn(disks);
   for (const { parked } of disks) {
     for (const { news } of parked)
-      if (wanted.has(news.saga)) lists.set(news.saga, [...(lists.get(news.saga) ?? []), news]);
+      if (wanted.has(news.saga) && !isSent(news.saga))
+        lists.set(news.saga, [...(lists.get(news.saga) ?? []), news]);
   }
   return lists;
 }
