@@ -51,6 +51,16 @@ test('a run is offered on the next visit, opens where it was, and can be deleted
   await run.getByRole('button', { name: /^Delete the run of/ }).click();
   await run.getByRole('button', { name: 'Undo' }).click();
   await expect(run).toContainText('Crash s2');
+  await page.evaluate(() => {
+    const { prototype } = IDBObjectStore;
+    const original = Object.getOwnPropertyDescriptors(prototype).delete;
+    prototype.delete = () => {
+      Object.defineProperty(prototype, 'delete', original);
+      throw new DOMException('The disk failed.', 'UnknownError');
+    };
+  });
+  await run.getByRole('button', { name: /^Delete the run of/ }).click();
+  await expect(run.getByRole('alert')).toContainText('did not delete this run');
   await run.getByRole('button', { name: /^Delete the run of/ }).click();
   await expect(run).toContainText('is deleted');
   await visitAgain(page);

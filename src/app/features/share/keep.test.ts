@@ -284,7 +284,10 @@ describe('the shelf', () => {
     await all(controller.restart());
     await pass();
     const [run] = await keptRuns('chain');
-    await deleteRun(run);
+    vi.spyOn(database, 'delete').mockRejectedValueOnce(new Error('The disk failed.'));
+    expect(await deleteRun(run)).toBe(false);
+    expect(await keptRuns('chain')).toEqual([run]);
+    expect(await deleteRun(run)).toBe(true);
     expect(await keptRuns('chain')).toEqual([]);
     await restoreRun(run);
     expect(await keptRuns('chain')).toEqual([run]);

@@ -49,6 +49,7 @@ export function SavedRunsDialog() {
 
 function Row({ run, time, isOnScreen }: { run: ListedDraft; time: string; isOnScreen: boolean }) {
   const [deleted, setDeleted] = useState(false);
+  const [isRefused, setRefused] = useState(false);
   if (deleted) {
     return (
       <li>
@@ -77,6 +78,7 @@ function Row({ run, time, isOnScreen }: { run: ListedDraft; time: string; isOnSc
         <p className={styles.facts}>
           {draft.ok ? momentPhrases(draft.value.moment).join(', ') : draft.problem}
         </p>
+        {isRefused && <p role="alert">The browser did not delete this run. Reload the page and try again.</p>}
       </div>
       {isOnScreen ? (
         <span className={styles.facts}>on screen</span>
@@ -89,8 +91,9 @@ function Row({ run, time, isOnScreen }: { run: ListedDraft; time: string; isOnSc
         size="small"
         icon={<Trash2 size={14} />}
         onClick={() => {
-          void deleteRun(run).then(() => {
-            setDeleted(true);
+          void deleteRun(run).then((isGone) => {
+            setDeleted(isGone);
+            setRefused(!isGone);
           });
         }}
       />

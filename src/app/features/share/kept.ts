@@ -97,11 +97,13 @@ export async function openRun({ moment }: Draft): Promise<boolean> {
   return opened;
 }
 
-/** Deletes a stored run. */
-export async function deleteRun(stored: StoredDraft): Promise<void> {
+/** Deletes a stored run. @returns whether it is gone */
+export async function deleteRun(stored: StoredDraft): Promise<boolean> {
   if (useShare.getState().offer?.kept.id === stored.id) useShare.setState({ offer: null });
   removeLocalCopies(stored);
+  // Without IndexedDB this fails, and yet the run is gone with its local copies.
   await deleteDraft(stored.id).catch(() => undefined);
+  return !(await listSavedRuns(stored.lab)).some(({ text }) => text === stored.text);
 }
 
 /** Restores a run that has just been deleted. */
