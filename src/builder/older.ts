@@ -60,7 +60,7 @@ const IMPACTS: Readonly<Record<Newer, Impact>> = {
           to === name && (params?.downstreamCancels === true || params?.timeoutCancels === true),
       ),
     )?.from;
-    return caller && `{${caller}} cancels late work, but {${name}} would still do it.`;
+    return caller && `{${caller}} cancels late work, but {${name}} would ignore that.`;
   },
 };
 

@@ -46,7 +46,14 @@ export { changedNodes, diskOf, kindName, policyName, policyStateOf, stateOf } fr
 export type { KindName, SeenNode, SeenWorld } from './node/kinds';
 export { localTimeUs, type LifecycleEntry } from './node/lifecycle';
 export { exp, pow } from './shared/maths';
-export { CANCEL, isAnswered, isConnectionError, isGood, isUnanswered } from './network/message';
+export {
+  CANCEL,
+  isAnswered,
+  isCancelledByCaller,
+  isConnectionError,
+  isGood,
+  isUnanswered,
+} from './network/message';
 export type {
   CallEnd,
   Good,

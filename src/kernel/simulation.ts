@@ -12,20 +12,18 @@ import { applyEdge, edgesOf, type InputEdge } from './faults/faults';
 import type { Input } from './shared/input';
 import { dropAtDownNode } from './faults/kill';
 import { bootNode, selfCrash, handlersOf, joinNode, leaveNode, park, type Handlers } from './node/lifecycle';
-import { CANCEL } from './network/message';
 import type { LossReason, Message, Named, NodeId, Status } from './network/message';
 import { sampleAndClose } from './metrics/gauges';
 import { recountLosses } from './node/losses';
 import type { Model } from './model';
 import { createStateChange } from './node/state-change';
 import { isLostToCut, meetsCut } from './network/network';
-import { PROBE, type Probe } from './calls/probe';
 import { ARG, AT, CAUSE, LINK_STRIDE, META, PARKED_US, STRIDE } from './events/queue';
 import { earliest, pendingInOrder, pushEvent, takeEarliest, type EventHandle } from './events/queue';
 import { streamOffset } from './random/random';
 import type { ProtocolStep } from './trace/steps';
 import { RunStopped } from './events/stopped';
-import { countArrival } from './metrics/requests';
+import { receive } from './node/receive';
 import { MAX_SAME_TIME, livelockError } from './events/too-much';
 import { asSmallInteger } from './shared/time';
 import { ENTRY, writeEntry, type Note, type NoteFacts, type Recorder } from './trace/trace';
@@ -267,13 +265,7 @@ export class Simulation {
     if (message.role === 'reply') {
       this.watch.notify(ENTRY.deliver, node.index, message, REPLY_DELIVERED);
       onReply(this, node, message);
-      return;
-    }
-    if (message.role === 'request') countArrival(this, node);
-    const { onMessage, onCancel, onProbe } = this.handlers[node.index];
-    const handle = message.type === CANCEL && message.role === 'note' ? onCancel : onMessage;
-    if (message.type === PROBE) onProbe(this.enter(node), node.state, message as Probe);
-    else handle(this.enter(node), node.state, message);
+    } else receive(this, node, message);
   }
 
   /** Records a lost message. */

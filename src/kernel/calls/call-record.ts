@@ -64,6 +64,8 @@ export interface Attempt {
   hedge: EventHandle;
   /** The callee gets a cancellation message when the attempt times out or is cancelled. */
   tellsCallee: boolean;
+  /** False while it waits for its rejection. */
+  isSent: boolean;
 }
 
 /**
@@ -146,6 +148,15 @@ export function copyCall(call: Call): Call {
   };
 }
 
-function copyAttempt({ number, atUs, passed, giveUp, givenUpBy, hedge, tellsCallee }: Attempt): Attempt {
-  return { number, atUs, passed, giveUp, givenUpBy, hedge, tellsCallee };
+function copyAttempt({
+  number,
+  atUs,
+  passed,
+  giveUp,
+  givenUpBy,
+  hedge,
+  tellsCallee,
+  isSent,
+}: Attempt): Attempt {
+  return { number, atUs, passed, giveUp, givenUpBy, hedge, tellsCallee, isSent };
 }

@@ -13,6 +13,7 @@ import { cancelEvent, NO_EVENT } from '../events/queue';
 import { EVENT, type CallTimer } from '../events/events';
 import { isForeignReply } from '../network/expects';
 import type { Simulation } from '../simulation';
+import { servesCancelled } from './open-requests';
 import { updateLiveness, markDead } from './dead-peers';
 import { resolveTarget, failOverUs, UNREACHABLE_US, targetIndex, targetOf } from './targets';
 import { createCall, EMPTY_PAYLOAD, type Attempt, type Call } from './call-record';
@@ -50,7 +51,9 @@ export function startCall(
   call.attempts = 0;
   const { id } = call;
   const policies = policiesOf(node, call);
-  if (!isReachable) failUnreachable(sim, node, call);
+  const isUnwanted = node.cancellable !== null && servesCancelled(node.cancellable, call, options?.serving);
+  if (isUnwanted) refuseCall(sim, node, call, 0, 'cancelled', CANCEL);
+  else if (!isReachable) refuseCall(sim, node, call, UNREACHABLE_US, 'failed', '');
   else if (policies.length === 0) {
     // A call that starts without policies keeps no records of attempts. Policies that the node declares later do not
     // apply to it.
@@ -63,14 +66,18 @@ export function startCall(
   return id;
 }
 
-/**
- * [K-C13] A call without a reachable target fails after a short delay. If it failed at once, a node that calls again
- * immediately would keep simulated time from advancing.
- */
-function failUnreachable(sim: Simulation, node: SimNode, call: Call): void {
+/** [K-C13] [K-C18] Ends a call that cannot be sent, in an event of its own. */
+function refuseCall(
+  sim: Simulation,
+  node: SimNode,
+  call: Call,
+  afterUs: number,
+  status: Status,
+  by: string,
+): void {
   const attempt = openAttempt(sim, call);
-  const atUs = sim.world.nowUs + UNREACHABLE_US;
-  attempt.giveUp = setCallTimer(sim, node, call, 'refused', atUs, attempt.number, '', 'failed');
+  const atUs = sim.world.nowUs + afterUs;
+  attempt.giveUp = setCallTimer(sim, node, call, 'refused', atUs, attempt.number, by, status);
 }
 
 /** The deadline of the incoming request that a call serves; Infinity for none. */
@@ -117,6 +124,7 @@ function openAttempt(sim: Simulation, call: Call): Attempt {
     givenUpBy: '',
     hedge: NO_EVENT,
     tellsCallee: false,
+    isSent: false,
   };
   // A literal is smaller: the first `push` to an empty array reserves space for 17 items.
   if (call.open.length === 0) call.open = [attempt];
@@ -172,6 +180,7 @@ function startAttempt(sim: Simulation, node: SimNode, call: Call, policies: read
       dueTimeUs(sim, node, hedgeAfterUs),
       attempt.number,
     );
+  attempt.isSent = true;
   sendAttempt(sim, node, call, attempt.number, limited ? timeoutAtUs : 0);
 }
 
@@ -303,26 +312,16 @@ function endAttempt(
 
 /** Sends the callee a cancellation message for the attempt, if a policy requires that. */
 function notifyCallee(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
-  if (!attempt.tellsCallee || call.control) return;
-  const { id, slot, request } = call;
-  transmit(
-    sim,
-    node,
-    targetIndex(sim, call, attempt.number),
-    'note',
-    CANCEL,
-    null,
-    null,
-    id,
-    slot,
-    attempt.number,
-    request,
-    DEFAULT_BYTES,
-    0,
-  );
+  if (attempt.tellsCallee && !call.control) sendCancellation(sim, node, call, attempt.number);
 }
 
-function cancelAttempt(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
+export function sendCancellation(sim: Simulation, node: SimNode, call: Call, attempt: number): void {
+  const { id, slot, request } = call;
+  const toIndex = targetIndex(sim, call, attempt);
+  transmit(sim, node, toIndex, 'note', CANCEL, null, null, id, slot, attempt, request, DEFAULT_BYTES, 0);
+}
+
+export function cancelAttempt(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
   cancelEvent(sim.world.queue, attempt.giveUp);
   cancelEvent(sim.world.queue, attempt.hedge);
   notifyCallee(sim, node, call, attempt);
@@ -338,7 +337,14 @@ export function cancelCall(sim: Simulation, node: SimNode, id: number, isSilent?
   endCall(sim, node, call, 'cancelled', null, '');
 }
 
-function endCall(sim: Simulation, node: SimNode, call: Call, status: Status, body: Plain, by: string): void {
+export function endCall(
+  sim: Simulation,
+  node: SimNode,
+  call: Call,
+  status: Status,
+  body: Plain,
+  by: string,
+): void {
   if (node.lastAction !== null) recordCallEnd(node.lastAction, call.id, status);
   call.id = 0;
   if (call.open.length > 0) call.open = [];

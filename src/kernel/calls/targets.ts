@@ -13,7 +13,10 @@ import { shouldSkip } from './dead-peers';
 import { memoOf, EMPTY_PAYLOAD, type Attempt, type Call } from './call-record';
 import type { SimNode } from '../world';
 
-/** The delay before a call without a reachable target fails. */
+/**
+ * The delay before a call without a reachable target fails. If it failed at once, a node that calls again immediately
+ * would keep simulated time from advancing.
+ */
 export const UNREACHABLE_US = 1_000;
 
 /** A request may make this many hops more than the scenario has nodes. Beyond that it counts as a routing loop. */

@@ -97,7 +97,7 @@ export interface CallEnd {
   readonly answer: Plain;
   /**
    * What ended the call: the policy that rejected it or timed it out, such as `circuit-breaker`; `reset` or `refused`
-   * when the callee's process is killed; empty when the callee responded.
+   * when the callee's process is killed; `cancel` when the request that it serves was cancelled; empty when the callee responded.
    */
   readonly by: string;
   readonly attempts: number;
@@ -107,6 +107,11 @@ export interface CallEnd {
 /** Tells whether the call failed because the callee's process is killed. */
 export function isConnectionError({ by }: Pick<CallEnd, 'by'>): boolean {
   return by === 'reset' || by === 'refused';
+}
+
+/** [K-C18] Tells whether a call has ended because the request that it serves was cancelled. */
+export function isCancelledByCaller(end: Pick<CallEnd, 'by'>): boolean {
+  return end.by === CANCEL;
 }
 
 /** Tells whether the callee did not respond: the call timed out, or the callee's process is killed. */

@@ -3,6 +3,7 @@
  * serves all nodes, and points at the node whose handler is running.
  */
 import { cancelCall, startCall } from '../calls/calls';
+import { closeRequest } from '../calls/open-requests';
 import type { CallOptions, Context, StateChange, PolicyUse } from './contract';
 import { sample, sampleZipf, type Distribution, type ZipfTable } from '../random/distributions';
 import { restartProcess } from '../faults/faults';
@@ -115,7 +116,7 @@ export class NodeContext implements Context {
     body: Plain = null,
     bytes = defaultResponseBytes(message, status),
   ): void {
-    if (message.role === 'request') countEnd(this.sim, this.node, status);
+    this.endIncoming(message, status);
     const { link, type, call, callSlot, attempt, request } = message;
     const to = this.sim.world.links[link].from;
     const { sim, node } = this;
@@ -123,7 +124,14 @@ export class NodeContext implements Context {
   }
 
   abandon(message: Message, status: 'cancelled' | 'dropped'): void {
-    if (message.role === 'request') countEnd(this.sim, this.node, status);
+    this.endIncoming(message, status);
+  }
+
+  private endIncoming(message: Message, status: Status): void {
+    if (message.role !== 'request') return;
+    const { node } = this;
+    countEnd(this.sim, node, status);
+    if (node.cancellable !== null) closeRequest(node.cancellable, message);
   }
 
   answerProbe(probe: Probe, answer?: Partial<ProbeAnswer>): void {
@@ -262,6 +270,10 @@ export class NodeContext implements Context {
 
   usePolicies(key: string, policies: readonly PolicyUse[]): void {
     usePolicies(this.sim, this.node, key, policies);
+  }
+
+  forwardCancellations(isOn: boolean): void {
+    this.node.cancellable = isOn ? (this.node.cancellable ?? new Map()) : null;
   }
 
   skipDead(isOn: boolean): void {

@@ -153,6 +153,8 @@ export interface NodeApi<P extends ParamSpecs> {
   usePolicies(key: string, policies: readonly PolicyUse[]): void;
   /** While this is on, calls to a group skip the members that have failed to respond [K-C16]. */
   skipDead(isOn: boolean): void;
+  /** While this is on, a cancelled request ends the calls that serve it, and their callees are told [K-C18]. */
+  forwardCancellations(isOn: boolean): void;
   /** Claims or gives up leadership. Calls to the node's group go first to the member that claimed it last. */
   lead(isOn: boolean): void;
   /** Tells whether this node considers another one dead. If so, it sends that one a health check when one is due. */

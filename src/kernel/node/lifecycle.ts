@@ -110,6 +110,7 @@ function stopNode(sim: Simulation, node: SimNode, reason: string): void {
   node.freeCalls = [];
   node.policies = new Map();
   node.dead = null;
+  node.cancellable = null;
   node.memoryBytes = 0;
   node.mode = '';
   node.stateSinceUs = sim.world.nowUs;

@@ -58,6 +58,7 @@ export const lab: Lab = {
           breakerFailureRatio: 0.8,
           retry: true,
           retryAttempts: 2,
+          dropsCancelled: true,
         },
       },
       {
@@ -71,7 +72,7 @@ export const lab: Lab = {
         id: 'orders',
         kind: 'balancer',
         at: [600, 260],
-        params: { servers: 'order-servers', serverTimeoutMs: 800 },
+        params: { servers: 'order-servers', serverTimeoutMs: 800, dropsCancelled: true },
       },
       ...orderServers,
     ],

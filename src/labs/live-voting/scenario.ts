@@ -30,6 +30,7 @@ const nodes: ScenarioNode[] = [
       limiterLimit: 1,
       limiterBurst: 3,
       limitFields: 'draft10',
+      dropsCancelled: true,
     },
   })),
   {

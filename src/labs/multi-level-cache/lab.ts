@@ -12,7 +12,12 @@ function level(
   ttlMs: number,
   params: ScenarioNode['params'] = {},
 ): ScenarioNode {
-  return { id, kind: 'cache-level', at, params: { next, capacity, ttlMs, lookupTimeMs: 1, ...params } };
+  return {
+    id,
+    kind: 'cache-level',
+    at,
+    params: { next, capacity, ttlMs, lookupTimeMs: 1, dropsCancelled: true, ...params },
+  };
 }
 
 const MORE_GOODS = 'cups jars mats pans toys vases kites oars nets pots bells caps fans keys mugs ties'.split(

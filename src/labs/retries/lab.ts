@@ -81,6 +81,7 @@ export const lab: Lab = {
     { target: 'clients.retryCapMs', range: [1, 60_000], section: 'Retry' },
     { target: 'clients.retryRefused', section: 'Retry' },
     { target: 'clients.retryBudget', section: 'Retry' },
+    { target: 'clients.retryBudgetRule', section: 'Retry' },
     { target: 'clients.retryBudgetRatio', range: [0, 1], section: 'Retry' },
     { target: 'clients.retryBudgetTokens', range: [1, 1000], section: 'Retry' },
     { target: 'clients.timeoutMs', title: 'Per-attempt timeout', range: [0, 60_000], section: 'Timeouts' },
@@ -110,14 +111,28 @@ export const lab: Lab = {
     {
       id: 'aws-sdk',
       title: 'AWS SDK, standard mode',
-      help: 'Three attempts, full jitter up to 20 s, and a bucket of tokens that retries use up.',
+      help: 'Three attempts, full jitter from 50 ms up to 20 s, and tokens for 35 retries. The SDK also refunds a retry that succeeds; the lab does not.',
       knobs: {
         'clients.retryAttempts': 3,
         'clients.retryBackoff': 'fullJitter',
-        'clients.retryBaseMs': 50,
+        'clients.retryBaseMs': 25,
         'clients.retryCapMs': 20_000,
         'clients.retryBudget': true,
-        'clients.retryBudgetTokens': 100,
+        'clients.retryBudgetRule': 'requests',
+        // The SDK has 500 tokens. A retry costs 14, and a success earns 1.
+        'clients.retryBudgetRatio': 0.07,
+        'clients.retryBudgetTokens': 35,
+      },
+    },
+    {
+      id: 'grpc',
+      title: 'gRPC, retry throttling',
+      help: 'The example of its specification: maxTokens is 10, and tokenRatio 0.1.',
+      knobs: {
+        'clients.retryBudget': true,
+        'clients.retryBudgetRule': 'successes',
+        'clients.retryBudgetRatio': 0.1,
+        'clients.retryBudgetTokens': 10,
       },
     },
     {
@@ -126,6 +141,7 @@ export const lab: Lab = {
       help: 'Retries are at most a fifth of the requests, plus a reserve of a hundred.',
       knobs: {
         'clients.retryBudget': true,
+        'clients.retryBudgetRule': 'requests',
         'clients.retryBudgetRatio': 0.2,
         'clients.retryBudgetTokens': 100,
       },
@@ -169,7 +185,7 @@ export const lab: Lab = {
       id: 'queue',
       title: 'Queue',
       unit: '',
-      help: 'Requests queued in the service, and retries that the budget still allows.',
+      help: 'Requests queued in the service, and the tokens of the retry budget.',
       series: [
         { label: 'queued', metric: 'api.queueLength', stat: 'last', colour: 'warn' },
         { label: 'retry tokens', metric: 'clients.retryTokens', stat: 'last', colour: 'muted' },

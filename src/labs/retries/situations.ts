@@ -15,7 +15,7 @@ const FAILED_REQUESTS: MetricFigure = {
   stat: 'count',
 };
 
-/** The reserve of botocore and Finagle. The lesson has a tenth of it, which runs out while you watch. */
+/** Finagle’s reserve. The lesson has a tenth of it, which runs out while you watch. */
 const REAL_BUDGET = { 'clients.retryBudgetTokens': 100 };
 
 export const TOKEN_BUCKETS = {

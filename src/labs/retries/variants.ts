@@ -37,7 +37,7 @@ const SHORT_OUTAGE: VariantFault = {
 export const retryBudget: Variant = {
   id: 'retry-budget',
   title: 'Retry budget',
-  summary: 'New requests earn tokens and each retry costs one, so retries stop when the tokens run out.',
+  summary: 'Retries need tokens, which run out while many requests fail, so they cannot multiply the load.',
   brief: 'Retries at once while tokens last.',
   chooseWhen: { says: 'retries cannot wait, and a storm must end', source: TOKEN_BUCKETS },
   knobs: { 'clients.retryBudget': true },

@@ -52,7 +52,12 @@ export const lab: Lab = {
         id: 'lb',
         kind: 'balancer',
         at: [300, 355],
-        params: { servers: 'servers', strategy: 'leastConnections', serverTimeoutMs: 10_000 },
+        params: {
+          servers: 'servers',
+          strategy: 'leastConnections',
+          serverTimeoutMs: 10_000,
+          dropsCancelled: true,
+        },
       },
       ...servers,
       {

@@ -43,7 +43,13 @@ export const lab: Lab = {
         kind: 'balancer',
         group: 'callers',
         at: [300, 0],
-        params: { servers: 'instances', looksUpAt: 'registry', probes: false, serverTimeoutMs: 1000 },
+        params: {
+          servers: 'instances',
+          looksUpAt: 'registry',
+          probes: false,
+          serverTimeoutMs: 1000,
+          dropsCancelled: true,
+        },
       },
       {
         id: 'app',

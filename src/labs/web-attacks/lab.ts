@@ -40,7 +40,12 @@ export const lab: Lab = {
         params: { to: 'edge', visits: 'attacker', thinkTimeMs: 1000 },
       },
       { id: 'attacker', kind: 'attacker', at: [0, 220], params: { to: 'edge' } },
-      { id: 'edge', kind: 'edge-filter', at: [340, 110], params: { to: 'shop', filters: false } },
+      {
+        id: 'edge',
+        kind: 'edge-filter',
+        at: [340, 110],
+        params: { to: 'shop', filters: false, dropsCancelled: true },
+      },
       {
         id: 'shop',
         kind: 'web-app',

@@ -38,6 +38,7 @@ export const lab: Lab = {
           fetchMs: 3000,
           policy: 'policy',
           audit: 'audit',
+          dropsCancelled: true,
         },
       },
       { id: 'auth', kind: 'auth-service', at: [600, 0], params: { ...helper, tokenSec: 20 } },

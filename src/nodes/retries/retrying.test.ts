@@ -165,8 +165,8 @@ describe('combinations', () => {
       'In clients: Client timeout (3000 ms) must be at most Deadline (2000 ms): one attempt could take longer than the whole call.',
     );
     expect(() => buildModel(builtIn, scenario({ retry: true, retryBaseMs: 500, retryCapMs: 400 }))).toThrow(
-      'In clients: Max delay (400 ms) must be at least Base delay (500 ms): the first delay would be longer ' +
-        'than the longest one.',
+      'In clients: Max delay (400 ms) must be at least Backoff unit (500 ms): every delay would be cut ' +
+        'to the longest one.',
     );
     // Policies that are off or unused cause no refusal.
     expect(() =>

@@ -30,10 +30,16 @@ export interface Ran extends RunView {
   answered: (fromSec?: number) => number;
 }
 
-/** Runs a system with 2 ms on every link. @throws Error when an input is refused, or the books are not in order */
-export function runSketch(parts: Record<string, Part>, seconds = 20, inputs: readonly string[] = []): Ran {
+/** Runs a system with one latency on every link. @throws Error when an input is refused, or the books are not in order */
+export function runSketch(
+  parts: Record<string, Part>,
+  seconds = 20,
+  inputs: readonly string[] = [],
+  seed = 1,
+  latencyMs = 2,
+): Ran {
   const log = createLog(inputsOf(inputs));
-  const spec = { scenario: sketch(parts), knobs: { [LATENCY_KNOB]: 2 }, seed: 1, invariants: [], log };
+  const spec = { scenario: sketch(parts), knobs: { [LATENCY_KNOB]: latencyMs }, seed, invariants: [], log };
   const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.advance(seconds * US_PER_S);
   const problems = [...session.refusals.take().map(({ sentence }) => sentence), ...problemsOf(session)];

@@ -9,7 +9,7 @@ export type Backoff =
 
 export type BackoffSettings = {
   backoff: Backoff;
-  /** First wait in microseconds. Later waits are doubled. */
+  /** The unit of the waits, in microseconds. The first exponential wait is twice as long. */
   baseUs: number;
   /** Longest wait. */
   capUs: number;

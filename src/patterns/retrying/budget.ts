@@ -1,6 +1,7 @@
 /**
- * A retry budget. Each request earns a part of a token, and a retry costs a whole token. So retries stay a limited
- * share of the requests, however many requests fail. Finagle and gRPC have such budgets.
+ * A retry budget, under one of two rules. By Finagle's, each request earns a part of a token and a retry costs a whole
+ * one, so retries stay a limited share of the requests. By gRPC's, each success earns a part of a token and each
+ * failure costs a whole one, so retries stop altogether while many attempts fail.
  */
 export type RetryBudget = {
   /** Number of tokens in thousandths, so that ten times a tenth is exactly one. */
@@ -8,7 +9,7 @@ export type RetryBudget = {
 };
 
 export type BudgetSettings = {
-  /** Tokens that each request earns: the share of requests that may be retried. */
+  /** Tokens that each request earns, or each success. */
   budgetRatio: number;
   /** The most tokens of the budget. */
   budgetTokens: number;
@@ -21,7 +22,7 @@ export function createBudget({ budgetTokens }: BudgetSettings): RetryBudget {
   return { balance: budgetTokens * TOKEN };
 }
 
-/** [RT7] A request begins and earns its part of a token, if there is room. */
+/** [RT7] [RT15] A request or a success earns its part of a token, if there is room. */
 export function earn(budget: RetryBudget, { budgetRatio, budgetTokens }: BudgetSettings): void {
   budget.balance = Math.min(budgetTokens * TOKEN, budget.balance + Math.round(budgetRatio * TOKEN));
 }
@@ -37,6 +38,16 @@ export function spend(budget: RetryBudget): boolean {
   if (budget.balance < TOKEN) return false;
   budget.balance -= TOKEN;
   return true;
+}
+
+/** [RT15] By gRPC's rule, a failed attempt costs a token, whether or not it is retried. */
+export function chargeFailure(budget: RetryBudget): void {
+  budget.balance = Math.max(0, budget.balance - TOKEN);
+}
+
+/** [RT16] By gRPC's rule, retries are free, but only while this holds. */
+export function isOverHalfFull(budget: RetryBudget, { budgetTokens }: BudgetSettings): boolean {
+  return 2 * budget.balance > budgetTokens * TOKEN;
 }
 
 /** Reduces the budget to the limit of new settings. */

@@ -2,7 +2,17 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { STATUSES, type Status } from '../../kernel/network/message';
 import { earn, spend, type BudgetSettings } from './budget';
-import { callEndsByUs, createBudget, isTooLate, judgeRetry, tokensIn, type RetrySettings } from './index';
+import {
+  callEndsByUs,
+  countAttempt,
+  countCall,
+  createBudget,
+  isExhausted,
+  isTooLate,
+  judgeRetry,
+  tokensIn,
+  type RetrySettings,
+} from './index';
 
 const plain: RetrySettings = {
   backoff: 'fixed',
@@ -11,6 +21,7 @@ const plain: RetrySettings = {
   maxAttempts: 3,
   retriesRefused: true,
   budget: false,
+  budgetRule: 'requests',
   budgetRatio: 0.1,
   budgetTokens: 10,
 };
@@ -94,6 +105,34 @@ describe('budget', () => {
         expect(retries).toBeLessThanOrEqual(budgetRatio * requests + 5);
       }),
     );
+  });
+});
+
+describe('gRPC’s rule', () => {
+  const grpc: RetrySettings = { ...plain, budget: true, budgetRule: 'successes', retriesRefused: false };
+  const after = (...statuses: Status[]) => {
+    const budget = createBudget(grpc);
+    for (const status of statuses) {
+      countCall(budget, grpc);
+      countAttempt(budget, grpc, status);
+    }
+    return budget;
+  };
+  const times = (count: number, status: Status) => Array<Status>(count).fill(status);
+
+  it('[RT15] a retryable failure costs a token, a success earns its share, and nothing else counts', () => {
+    expect(after('failed', 'timedOut', 'completed', 'degraded', 'cancelled', 'rejected').balance).toBe(8200);
+    expect(after(...times(30, 'failed'), 'completed').balance).toBe(100);
+  });
+
+  it('[RT16] retries are free, and stop at exactly half', () => {
+    const verdicts = [after(...times(5, 'failed')), after(...times(5, 'failed'), 'completed')].map(
+      (budget) => [judgeRetry(grpc, budget, first, 0, () => 0.5), isExhausted(budget, grpc), budget.balance],
+    );
+    expect(verdicts).toEqual([
+      ['budgetExhausted', true, 5000],
+      [100, false, 5100],
+    ]);
   });
 });
 

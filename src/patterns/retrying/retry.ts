@@ -1,7 +1,15 @@
 /** Decides whether a failed call is repeated, and when. */
 import type { Status } from '../../kernel/network/message';
 import { backoffUs, type BackoffSettings } from './backoff';
-import { spend, type BudgetSettings, type RetryBudget } from './budget';
+import {
+  chargeFailure,
+  earn,
+  isOverHalfFull,
+  spend,
+  tokensIn,
+  type BudgetSettings,
+  type RetryBudget,
+} from './budget';
 
 export type RetrySettings = BackoffSettings &
   BudgetSettings & {
@@ -13,6 +21,8 @@ export type RetrySettings = BackoffSettings &
     retriesRefused: boolean;
     /** Retries cost tokens of the budget. */
     budget: boolean;
+    /** What earns tokens: requests as in Finagle, or successes as in gRPC. */
+    budgetRule: 'requests' | 'successes';
   };
 
 /** A call whose attempt has just ended. */
@@ -56,8 +66,30 @@ export function judgeRetry(
   if (nowUs + waitUs >= deadlineUs) return 'deadlineExceeded';
 
   // The budget keeps retries a small share of all calls.
-  if (settings.budget && !spend(budget)) return 'budgetExhausted';
+  if (settings.budget && !budgetAllows(budget, settings))
+    return 'budgetExhausted';
   return waitUs;
+}
+
+function budgetAllows(budget: RetryBudget, settings: RetrySettings): boolean {
+  return settings.budgetRule === 'requests' ? spend(budget) : isOverHalfFull(budget, settings);
+}
+
+/** Tells whether the budget is too low for a retry. */
+export function isExhausted(budget: RetryBudget, settings: RetrySettings): boolean {
+  return settings.budgetRule === 'requests' ? tokensIn(budget) < 1 : !isOverHalfFull(budget, settings);
+}
+
+/** [RT7] A call begins. */
+export function countCall(budget: RetryBudget, settings: RetrySettings): void {
+  if (settings.budgetRule === 'requests') earn(budget, settings);
+}
+
+/** [RT15] An attempt has ended. Count it before `judgeRetry`. */
+export function countAttempt(budget: RetryBudget, settings: RetrySettings, status: Status): void {
+  if (settings.budgetRule === 'requests') return;
+  if (status === 'completed' || status === 'degraded') earn(budget, settings);
+  else if (isRetryable(status, settings)) chargeFailure(budget);
 }
 
 /** [RT3] A call that the caller has cancelled needs no other attempt. */

@@ -48,7 +48,7 @@ export const lab: Lab = {
         id: 'lb',
         kind: 'balancer',
         at: [300, 0],
-        params: { servers: 'web', strategy: 'leastConnections', probeIntervalMs: 1000 },
+        params: { servers: 'web', strategy: 'leastConnections', probeIntervalMs: 1000, dropsCancelled: true },
       },
       ...web,
       {

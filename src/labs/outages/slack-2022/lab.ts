@@ -51,7 +51,14 @@ export const lab: Lab = {
         id: 'throttle',
         kind: 'gateway',
         at: [300, 0],
-        params: { to: 'web', limiter: false, limitPer: 'everyone', limiterLimit: 2, limiterBurst: 2 },
+        params: {
+          to: 'web',
+          limiter: false,
+          limitPer: 'everyone',
+          limiterLimit: 2,
+          limiterBurst: 2,
+          dropsCancelled: true,
+        },
       },
       {
         id: 'online',

@@ -1,5 +1,5 @@
 /** A load balancer: picks a server for each request with the configured strategy, and avoids unhealthy servers. */
-import { defineNode, isGood, US_PER_MS } from '../../../kernel/index';
+import { defineNode, isCancelledByCaller, isGood, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Probe, Received, Timer } from '../../../kernel/index';
 import {
   createBalancer,
@@ -14,6 +14,7 @@ import { breakerParams } from '../../toolkit/policies/circuit-breaker/params';
 import { policyUse } from '../../toolkit/policies/flatten';
 import { policy as timeoutPolicy } from '../../toolkit/policies/timeout/index';
 import { clientFields } from '../../toolkit/client-fields';
+import { forwardingCancellations } from '../../toolkit/traits/forwarding-cancellations';
 import { fetchingLists, followRegistry } from '../../toolkit/traits/looking-up';
 import { routedBy, routedWay } from '../../toolkit/routes';
 import { forward } from '../../toolkit/routing';
@@ -200,6 +201,11 @@ function onOutcome(ctx: BalancerContext, state: BalancerNodeState, end: CallEnd)
   const request = end.data as Request;
   const rules = rulesOf(ctx.params);
   noteEnded(ctx, fleet, index, end);
+  if (isCancelledByCaller(end)) {
+    ctx.abandon(request.message, 'cancelled');
+    useFreedRoom(ctx, state);
+    return;
+  }
   if (end.status === 'cancelled') {
     ctx.abandon(request.message, 'dropped');
     return;
@@ -230,7 +236,12 @@ function onOutcome(ctx: BalancerContext, state: BalancerNodeState, end: CallEnd)
     ctx.observe('responseTimeMs', (ctx.nowUs - request.sinceUs) / US_PER_MS);
     ctx.reply(request.message, end.status, end.answer);
   }
-  if (state.retiring.size > 0) endRetirements(ctx, fleet, state.retiring);
+  useFreedRoom(ctx, state);
+}
+
+/** A request has left its server, which may now retire or take the next one. */
+function useFreedRoom(ctx: BalancerContext, state: BalancerNodeState): void {
+  if (state.retiring.size > 0) endRetirements(ctx, state.fleet, state.retiring);
   callNext(ctx, state);
 }
 
@@ -285,7 +296,7 @@ export const kind = defineNode({
   params: balancerParams,
   metrics: balancerMetrics,
   expects: { answers: { lookup: 'instances' } },
-  traits: [fetchingLists(({ fleet }: BalancerNodeState) => fleet.lookup, onMembers)],
+  traits: [fetchingLists(({ fleet }: BalancerNodeState) => fleet.lookup, onMembers), forwardingCancellations],
   state: createState,
   onStart,
   timers: {

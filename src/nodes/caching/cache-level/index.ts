@@ -8,6 +8,7 @@ import { createLevel, resizeLevel } from '../../../patterns/cache-levels/index';
 import { counted } from '../../wording/phrases';
 import { probeForwarder } from '../../toolkit/routing';
 import { isClosing } from '../../toolkit/subscribing';
+import { forwardingCancellations } from '../../toolkit/traits/forwarding-cancellations';
 import { skippingDead } from '../../toolkit/traits/skipping-dead';
 import { timeout } from '../../toolkit/traits/timeout';
 import { CACHE_LEVEL } from '../kinds';
@@ -86,7 +87,7 @@ export const kind = defineNode({
     invalidated: counter('entries', 'entries invalidated because another node wrote the key'),
     entries: gauge('entries', 'entries stored', 'neither', 'memory'),
   },
-  traits: [timeout(NEXT), brokerSubscription, skippingDead],
+  traits: [timeout(NEXT), brokerSubscription, skippingDead, forwardingCancellations],
   state: stateAtStart,
   onStart: (ctx, state) => {
     resetChangeLog(ctx, 'start');

@@ -1,5 +1,11 @@
 /** Requests on their way down the levels, and answers on their way up. */
-import { isGood, type Ended, type Status, type ReceivedNote } from '../../../kernel/index';
+import {
+  isCancelledByCaller,
+  isGood,
+  type Ended,
+  type Status,
+  type ReceivedNote,
+} from '../../../kernel/index';
 import { deleteEntry, takeEntry, getEntry, type Entry } from '../../../patterns/cache-levels/index';
 import type { CacheKey } from '../../../patterns/cache/index';
 import { clientFields } from '../../toolkit/client-fields';
@@ -150,8 +156,10 @@ export function endRequest(
   if (!isGood(end.status)) {
     // A write may have taken effect without an answer, so the copy may be old.
     if (message.type === 'write') deleteEntry(state.level, keyOf(ctx, message));
+    if (isCancelledByCaller(end)) ctx.abandon(message, 'cancelled');
     // A level that is off only forwards. It still goes around a member that gives no answer.
-    if (ctx.params.on || end.by !== '') retry(ctx, state, { message, tried: [...tried, end.to] }, end.status);
+    else if (ctx.params.on || end.by !== '')
+      retry(ctx, state, { message, tried: [...tried, end.to] }, end.status);
     else ctx.reply(message, end.status);
     return;
   }

@@ -16,7 +16,7 @@ import {
   type HttpResponse,
 } from '../../../patterns/edge/index';
 import { answerFromCopy } from '../../../patterns/http-api/conditions';
-import { earn, judgeRetry, type RetrySettings } from '../../../patterns/retrying/index';
+import { countAttempt, countCall, judgeRetry, type RetrySettings } from '../../../patterns/retrying/index';
 import { httpRequestIn, httpResponseIn } from '../../toolkit/http';
 import { lasting } from '../../wording/phrases';
 import { retrySettings } from '../../toolkit/policies/retry/params';
@@ -42,6 +42,7 @@ export const retriesOf = cacheByParams((params: GatewayParams): RetrySettings =>
     capMs: params.retryCapMs,
     refused: params.retryRefused,
     budget: params.retryBudget,
+    budgetRule: params.retryBudgetRule,
     budgetRatio: params.retryBudgetRatio,
     budgetTokens: params.retryBudgetTokens,
   }),
@@ -54,7 +55,7 @@ function respondFrom(ctx: GatewayContext, state: GatewayState, exchange: Exchang
 
 export function serve(ctx: GatewayContext, state: GatewayState, exchange: Exchange): void {
   const { params } = ctx;
-  earn(state.budget, retriesOf(params));
+  countCall(state.budget, retriesOf(params));
   if (!params.cache || exchange.request.method !== 'GET') {
     callService(ctx, state, exchange);
     return;
@@ -124,7 +125,10 @@ export function onServed(ctx: GatewayContext, state: GatewayState, end: CallEnd)
   const exchange = end.data as Exchange;
   const response = responseOf(exchange, end);
   ctx.span('forward', end.startedAtUs, exchange.message);
-  if (typeof response === 'string' && isPassing(response) && isIdempotent(exchange.request.method)) {
+  const mayRetry =
+    typeof response === 'string' && isPassing(response) && isIdempotent(exchange.request.method);
+  if (mayRetry || isGood(end.status)) countAttempt(state.budget, retriesOf(ctx.params), end.status);
+  if (mayRetry) {
     const { attempt, waitedUs, message } = exchange;
     const tried = {
       status: end.status,
@@ -147,6 +151,19 @@ export function onServed(ctx: GatewayContext, state: GatewayState, end: CallEnd)
     }
   }
   finish(ctx, state, exchange, response, end.startedAtUs);
+}
+
+/** The caller has cancelled a request. Identical ones that have waited for its response now call the service. */
+export function dropExchange(ctx: GatewayContext, state: GatewayState, { key, message }: Exchange): void {
+  ctx.abandon(message, 'cancelled');
+  for (const one of endFlight(state, key)) callService(ctx, state, one);
+}
+
+/** @returns the requests that have waited for the response to this key */
+function endFlight({ flights }: GatewayState, key: string): Exchange[] {
+  const waiting = flights.get(key) ?? [];
+  flights.delete(key);
+  return waiting;
 }
 
 /** [ED14] [ED15] Null for a response that no other request may get. */
@@ -172,8 +189,7 @@ function finish(
   askedAtUs: number,
 ): void {
   const { key, request } = exchange;
-  const waiting = state.flights.get(key) ?? [];
-  state.flights.delete(key);
+  const waiting = endFlight(state, key);
   if (typeof response === 'string') {
     for (const one of [exchange, ...waiting]) refuse(ctx, state, one, { cause: response });
     return;

@@ -3,7 +3,15 @@
  * with timeout, circuit breaker, retries and a cache. Every request gets one HTTP response. The breaker counts every
  * outcome except `completed` as a failure, so a service behind it sends its 4xx as `completed`.
  */
-import { defineNode, isAnswered, US_PER_MS, US_PER_S, type Ended, type Timer } from '../../../kernel/index';
+import {
+  defineNode,
+  isAnswered,
+  isCancelledByCaller,
+  US_PER_MS,
+  US_PER_S,
+  type Ended,
+  type Timer,
+} from '../../../kernel/index';
 import { createCache } from '../../../patterns/cache/cache';
 import { createLimiters, useSettings, type LimiterSettings } from '../../../patterns/rate-limiting/index';
 import { createBudget, fitBudget } from '../../../patterns/retrying/index';
@@ -13,12 +21,13 @@ import { policyUse } from '../../toolkit/policies/flatten';
 import { policy as timeoutPolicy } from '../../toolkit/policies/timeout/index';
 import { routedBy, routedWay } from '../../toolkit/routes';
 import { probeForwarder } from '../../toolkit/routing';
+import { forwardingCancellations } from '../../toolkit/traits/forwarding-cancellations';
 import { skippingDead } from '../../toolkit/traits/skipping-dead';
 import { within } from '../../toolkit/traits/timeout';
 import { API_GATEWAY } from '../kinds';
 import type { EdgeMessages } from '../messages';
 import { AUDIT_TIMEOUT_MS, onAudited, resumeAuditing, sendRecords } from './auditing';
-import { callService, onServed, retriesOf } from './forwarding';
+import { callService, dropExchange, onServed, retriesOf } from './forwarding';
 import { gatewayParams } from './params';
 import { arrive, onDecided, onIntrospected } from './passing';
 import { HELPERS, namesOf, type GatewayContext, type GatewayState, type Exchange } from './state';
@@ -75,8 +84,9 @@ function fetchKeys(ctx: GatewayContext, _state: GatewayState, timer: Timer): voi
 }
 
 function onOutcome(ctx: GatewayContext, state: GatewayState, end: Ended<EdgeMessages>): void {
+  if (isCancelledByCaller(end)) dropExchange(ctx, state, end.data as Exchange);
   // A forwarded request may have any type, so its data tells it from the gateway's own questions.
-  if (((end.data as Exchange | null)?.attempt ?? 0) > 0) onServed(ctx, state, end);
+  else if (((end.data as Exchange | null)?.attempt ?? 0) > 0) onServed(ctx, state, end);
   else if (end.type === 'introspect') onIntrospected(ctx, state, end);
   else if (end.type === 'authorise') onDecided(ctx, state, end);
   else if (end.type === 'audit') onAudited(ctx, state, end);
@@ -93,7 +103,7 @@ export const kind = defineNode({
   policies: [breakerPolicy, timeoutPolicy],
   params: gatewayParams,
   metrics: gatewayMetrics,
-  traits: [skippingDead],
+  traits: [skippingDead, forwardingCancellations],
   disk: (ctx: GatewayContext) => ({ stream: `${ctx.id} ${ctx.nowUs}`, made: 0, records: [] }),
   state: stateAtStart,
   onStart,

@@ -9,6 +9,7 @@ import {
   gauge,
   histogram,
   isAnswered,
+  isCancelledByCaller,
   US_PER_MS,
   withHarm,
 } from '../../../kernel/index';
@@ -30,6 +31,7 @@ import type {
 } from '../../../patterns/rate-limiting/index';
 import { limiterSettings } from '../../toolkit/params/limiter';
 import { probeForwarder } from '../../toolkit/routing';
+import { forwardingCancellations } from '../../toolkit/traits/forwarding-cancellations';
 import { skippingDead } from '../../toolkit/traits/skipping-dead';
 import { timeout } from '../../toolkit/traits/timeout';
 import { describeDecision } from '../explain';
@@ -114,10 +116,15 @@ function onOutcome(ctx: GatewayContext, state: GatewayState, end: Ended<GatewayM
   if (end.data === NOBODY) return;
   if (end.type !== 'take' && end.type !== 'load') {
     const { message, headers } = end.data as Passing;
-    ctx.reply(message, end.status, { ...end.answer, headers });
+    if (isCancelledByCaller(end)) ctx.abandon(message, 'cancelled');
+    else ctx.reply(message, end.status, { ...end.answer, headers });
     return;
   }
   const message = end.data as ClientRequest;
+  if (isCancelledByCaller(end)) {
+    ctx.abandon(message, 'cancelled');
+    return;
+  }
   ctx.observe('storeTimeMs', (ctx.nowUs - end.startedAtUs) / US_PER_MS);
   if (!isAnswered(end)) doWithoutStore(ctx, state, message);
   else if ('decision' in end.answer) carryOut(ctx, state, message, end.answer.decision);
@@ -240,7 +247,12 @@ export const kind = defineNode({
     storedValues: gauge('values', 'counters, timestamps and delayed requests in memory', 'less', 'memory'),
     storeTimeMs: histogram('ms', 'time until the store responds', 'less'),
   },
-  traits: [timeout('to', 'toTimeoutMs'), timeout('store', 'storeTimeoutMs'), skippingDead],
+  traits: [
+    timeout('to', 'toTimeoutMs'),
+    timeout('store', 'storeTimeoutMs'),
+    skippingDead,
+    forwardingCancellations,
+  ],
   state: (ctx: GatewayContext): GatewayState => ({
     limiters: createLimiters(settingsOf(ctx)),
     deciding: createDeciding(),

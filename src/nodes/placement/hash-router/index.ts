@@ -4,6 +4,7 @@
  */
 import { counter, defineNode, gauge, type Timer, withHarm } from '../../../kernel/index';
 import { LOOKUP } from '../../toolkit/in-turn';
+import { forwardingCancellations } from '../../toolkit/traits/forwarding-cancellations';
 import { timeout } from '../../toolkit/traits/timeout';
 import { HASH_ROUTER } from '../kinds';
 import { enrol, rearrange, showShares } from './arrange';
@@ -70,7 +71,7 @@ export const kind = defineNode({
     lookups: counter('reads', 'reads served by caches'),
     hits: counter('reads', 'reads served from the memory of a cache', 'more'),
   },
-  traits: [timeout(NODE, 'nodeTimeoutMs')],
+  traits: [timeout(NODE, 'nodeTimeoutMs'), forwardingCancellations],
   state: (ctx: RouterContext): HashRouterState => ({
     nodes: [],
     lookups: [],

@@ -1,5 +1,5 @@
 /** Requests: the router chooses a node for each request, and counts the failures of the node. */
-import { isGood, US_PER_MS, type Ended } from '../../../kernel/index';
+import { isCancelledByCaller, isGood, US_PER_MS, type Ended } from '../../../kernel/index';
 import {
   capacityOf,
   firstThatTakes,
@@ -126,7 +126,7 @@ export function endRequest(ctx: RouterContext, state: HashRouterState, end: Ende
     if (end.status !== 'cancelled') judge(ctx, state, node, isGood(end.status));
   }
   if (isGood(end.status)) noteWarm(ctx, state, message, end);
-  if (end.status === 'cancelled') ctx.abandon(message, 'dropped');
+  if (end.status === 'cancelled') ctx.abandon(message, isCancelledByCaller(end) ? 'cancelled' : 'dropped');
   else ctx.reply(message, end.status, end.answer);
 }
 

@@ -1,4 +1,5 @@
 /** What sidecars enforce: a retry budget or a circuit breaker on their calls, and mTLS on those that they get. */
+import { isExhausted } from '../../../patterns/retrying/index';
 import { isGood, policyName, policyStateOf, stateOf, type SeenNode } from '../../../kernel/index';
 import type { Breaker } from '../../../patterns/circuit-breaker/index';
 import type { Arrow } from '../../display/details/arrows';
@@ -55,7 +56,7 @@ export function budgets({ members }: Watched): Slots[] {
     return {
       id: node.id,
       title: node.id,
-      state: tokens < 1 ? 'warns' : 'held',
+      state: isExhausted(retry.budget, retry.settings) ? 'warns' : 'held',
       note: [`${tokens.toFixed(1)} tokens`, tokens.toFixed(1)],
       life: tokens / retry.settings.budgetTokens,
     };

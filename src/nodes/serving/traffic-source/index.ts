@@ -305,7 +305,7 @@ export const kind = defineNode({
       one: 'retry was sent (not counting pending requests)',
       many: 'retries were sent (not counting pending requests)',
     }),
-    retryTokens: gauge('tokens', 'retries available in the retry budget', 'neither', 'memory'),
+    retryTokens: gauge('tokens', 'tokens in the retry budget', 'neither', 'memory'),
     responseTimeMs: histogram('ms', 'latency of the successful requests of these clients', 'less'),
   },
   runMetrics: {

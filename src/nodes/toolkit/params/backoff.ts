@@ -11,11 +11,11 @@ export const backoffParams = {
     help: 'How long to wait before the next attempt.',
     options: [
       { value: 'immediate', title: 'none', help: 'no delay' },
-      { value: 'fixed', title: 'fixed', help: 'always the base delay' },
+      { value: 'fixed', title: 'fixed', help: 'always one backoff unit' },
       {
         value: 'exponential',
         title: 'exponential',
-        help: 'the delay doubles after each attempt, up to the cap',
+        help: '2, 4, 8 … backoff units, up to the cap',
       },
       { value: 'fullJitter', title: 'full jitter', help: 'a random time up to the exponential delay' },
       {
@@ -26,7 +26,7 @@ export const backoffParams = {
       {
         value: 'decorrelatedJitter',
         title: 'decorrelated jitter',
-        help: 'a random time between the base and three times the last delay',
+        help: 'a random time between one backoff unit and three times the last delay',
       },
     ],
     default: 'fullJitter',
@@ -42,13 +42,13 @@ export const backoffParams = {
     ],
   }),
   baseMs: real({
-    title: 'Base delay',
-    help: 'The first delay. Further delays grow from it.',
+    title: 'Backoff unit',
+    help: 'Exponential backoff waits 2, 4, 8 … units, and full or equal jitter up to that, so enter half of your client’s base delay. Fixed backoff waits one unit.',
     unit: 'ms',
     min: 1,
     max: 600_000,
     default: 100,
-    low: 'with a base of zero, the delay cannot grow.',
+    low: 'with a unit of zero, the delay cannot grow.',
     logScale: true,
     when: { param: 'backoff', is: waits },
     advice: [{ below: 10, says: 'The next attempt comes before most causes are gone.' }],
@@ -62,7 +62,7 @@ export const backoffParams = {
     default: 5000,
     logScale: true,
     when: { param: 'backoff', is: growing },
-    atLeast: { param: 'baseMs', why: 'the first delay would be longer than the longest one' },
+    atLeast: { param: 'baseMs', why: 'every delay would be cut to the longest one' },
   }),
 };
 

@@ -1,9 +1,18 @@
 /** A proxy with a web application firewall. It rejects forms that look like known attacks, and forwards the rest. */
-import { counter, defineNode, onOff, ref, type Context, type Message } from '../../../kernel/index';
+import {
+  counter,
+  defineNode,
+  isCancelledByCaller,
+  onOff,
+  ref,
+  type Context,
+  type Message,
+} from '../../../kernel/index';
 import { problemResponse, sentFor } from '../../../patterns/edge/index';
 import { looksLikeAttack } from '../../../patterns/web-defences/index';
 import { httpRequestIn } from '../../toolkit/http';
 import { forward, probeForwarder } from '../../toolkit/routing';
+import { forwardingCancellations } from '../../toolkit/traits/forwarding-cancellations';
 import { timeout } from '../../toolkit/traits/timeout';
 import { attackMetrics, countStopped } from '../attacks';
 import { CALL, timeoutParam } from '../calling';
@@ -45,12 +54,13 @@ export const kind = defineNode({
     honestRefused: counter('requests', 'legitimate requests that matched', 'less'),
   },
   runMetrics: attackMetrics,
-  traits: [timeout(CALL)],
+  traits: [timeout(CALL), forwardingCancellations],
   state: () => ({}),
   onMessage,
   onProbe: probeForwarder,
   onOutcome: (ctx, _state, { data, status, answer, by }) => {
-    ctx.reply(data as Message, by === '' ? status : 'failed', answer);
+    if (isCancelledByCaller({ by })) ctx.abandon(data as Message, 'cancelled');
+    else ctx.reply(data as Message, by === '' ? status : 'failed', answer);
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
 });

@@ -2,6 +2,7 @@
 import type { ModelNode } from '../../../kernel/model';
 import { isRelevant } from '../../../kernel/shared/params';
 import { calleesOf } from '../../../nodes/toolkit/shared/operations';
+import { ignoredCancellations } from './cancellations';
 import { isCall, names, type Wire } from './wiring';
 
 /** @param own the wires of the node @returns sentences in which `{me}` stands for the node */
@@ -65,18 +66,6 @@ const idleBulkhead: Rule = ({ kind, params, tables = {} }, own) => {
   return [
     `The bulkhead of {me} can never reject a call: {me}.bulkheadPermits is ${String(bulkheadPermits)}, and {me}.workers only ${String(workers)}. Take fewer permits than workers.`,
   ];
-};
-
-const ignoredCancels: Rule = ({ params }, own) => {
-  const param = ['downstreamCancels', 'timeoutCancels'].find((name) => params[name] === true);
-  if (!param) return [];
-  return own.filter(isCall).flatMap(({ name, to: [callee] }) => {
-    const begins = `{me}.${param} has no effect on ${name}`;
-    if (callee.params.dropsCancelled === false) return `${begins} while ${name}.dropsCancelled is false.`;
-    return callee.kind.onCancel
-      ? []
-      : `${begins}: the kind ${callee.kind.kind} does not stop cancelled work.`;
-  });
 };
 
 /** A database learns of the deadline and the cancellation of a caller only through its router. */
@@ -232,7 +221,7 @@ const RULES = [
   certificates,
   policies,
   idleBulkhead,
-  ignoredCancels,
+  ignoredCancellations,
   halfDropping,
   loneStandby,
   sharedCounters,

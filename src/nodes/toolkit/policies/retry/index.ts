@@ -2,8 +2,9 @@
 import { PASS, type PolicyContext } from '../../../../kernel/index';
 import { defineDisplayedPolicy } from '../policy-display';
 import {
+  countAttempt,
+  countCall,
   createBudget,
-  earn,
   fitBudget,
   judgeRetry,
   tokensIn,
@@ -37,7 +38,7 @@ export const policy = defineDisplayedPolicy({
     return { settings, budget: createBudget(settings), waits: new Map(), retries: 0, unpaid: 0 };
   },
   before: (_ctx, state, { call, attempt }) => {
-    if (attempt === 1) earn(state.budget, state.settings);
+    if (attempt === 1) countCall(state.budget, state.settings);
     if (state.settings.backoff !== 'decorrelatedJitter') return PASS;
     const previousWaitUs = state.waits.get(call) ?? 0;
     state.waits.delete(call);
@@ -51,6 +52,7 @@ export const policy = defineDisplayedPolicy({
       previousWaitUs: attempt.memo,
       deadlineUs: attempt.endsByUs,
     };
+    countAttempt(budget, settings, status);
     const verdict = judgeRetry(settings, budget, tried, ctx.nowUs, () => ctx.uniform());
     if (typeof verdict === 'string') {
       if (verdict === 'budgetExhausted') state.unpaid++;

@@ -1,4 +1,4 @@
-import { int, onOff, real, type ParamsOf } from '../../../../kernel/index';
+import { choice, int, onOff, real, type ParamsOf } from '../../../../kernel/index';
 import type { RetrySettings } from '../../../../patterns/retrying/index';
 import { backoffParams, backoffSettings } from '../../params/backoff';
 
@@ -31,12 +31,30 @@ export const retryParams = {
   }),
   budget: onOff({
     title: 'Retry budget',
-    help: 'Each retry costs one token, and requests earn tokens. When too many requests fail, there are no tokens for retries.',
+    help: 'Retries need tokens. When too many requests fail, the tokens run out.',
     default: false,
+  }),
+  budgetRule: choice({
+    title: 'Budget rule',
+    help: 'What earns tokens, and what costs them.',
+    options: [
+      {
+        value: 'requests',
+        title: 'share of requests',
+        help: 'as in Finagle: requests earn tokens and a retry costs one, so some retries always go on',
+      },
+      {
+        value: 'successes',
+        title: 'gRPC throttling',
+        help: 'successes earn tokens and a failure costs one; retries stop while at most half of the tokens are left',
+      },
+    ],
+    default: 'requests',
+    when: budgeted,
   }),
   budgetRatio: real({
     title: 'Budget ratio',
-    help: 'Number of tokens that each request earns. This is the fraction of requests that can be retried.',
+    help: 'Tokens that each request earns, and so the fraction of requests that can be retried. With gRPC throttling, tokens that each success earns (tokenRatio).',
     unit: '',
     min: 0,
     max: 10,
@@ -47,7 +65,7 @@ export const retryParams = {
   }),
   budgetTokens: int({
     title: 'Max retry tokens',
-    help: 'Maximum number of tokens that can be saved, and so the largest burst of retries.',
+    help: 'Maximum number of tokens that can be saved, and so the largest burst of retries. With gRPC throttling (maxTokens), the burst is half as large.',
     unit: '',
     min: 1,
     max: 1_000_000,
@@ -59,7 +77,15 @@ export const retryParams = {
 
 /** Converts the parameters to the settings of the pattern. */
 export function retrySettings(params: ParamsOf<typeof retryParams>): RetrySettings {
-  const { attempts, refused, budget, budgetRatio, budgetTokens } = params;
+  const { attempts, refused, budget, budgetRule, budgetRatio, budgetTokens } = params;
   const backoff = backoffSettings(params);
-  return { ...backoff, maxAttempts: attempts, retriesRefused: refused, budget, budgetRatio, budgetTokens };
+  return {
+    ...backoff,
+    maxAttempts: attempts,
+    retriesRefused: refused,
+    budget,
+    budgetRule,
+    budgetRatio,
+    budgetTokens,
+  };
 }
