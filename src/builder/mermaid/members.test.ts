@@ -71,6 +71,94 @@ describe('a product that looks like a numbered name', () => {
   }, 600_000);
 });
 
+describe('a number inside a name', () => {
+  const boxesOf = (labels: readonly string[]): string =>
+    labels.map((label, i) => `n${i}["${label}"]`).join(' & ');
+
+  it.each([
+    ['Worker 1 GPU|Worker 2 GPU|Worker N GPU', 'worker 3'],
+    ['app-1-eu-gpu|app-2-eu-gpu', 'service 2'],
+    ['1st server|2nd server|3rd server', 'service 3'],
+    ['Node #1 (big box)|Node #2 (big box)', 'service 2'],
+    ['web001prod|web002prod', 'service 2'],
+    ['app1.example.com|app2.example.com', 'service 2'],
+    ['Server 1 of 2|Server 2 of 2', 'service 2'],
+    ['Server 1/2|Server 2/2', 'service 2'],
+    ['Server 1 rack A|Server 2 rack A', 'service 2'],
+    ['Server 1 high priority|Server 2 high priority', 'service 2'],
+    ['Rack 1 server 1 big|Rack 1 server 2 big', 'service 2'],
+    ['Rack 1 server 1|Rack 1 server 2|Rack 2 server 1|Rack 2 server 2', 'service 2, service 2'],
+    ['Tenant 1 API|Tenant 2 API', 'service 2?'],
+    ['S1 server|S2 server|S3 server', 'service 3?'],
+    ['Server 32 big|Server 64 big', 'service 1, service 1?'],
+  ])('%j behind a balancer has “%s”', (labels, parts) => {
+    expect(partsIn(`lb --> ${boxesOf(labels.split('|'))}`)).toBe(parts);
+  });
+
+  it.each([
+    'API v# public',
+    'API 1.# public',
+    'L# cache',
+    'Layer # cache',
+    'Step # worker',
+    '#th level cache',
+    '# GB cache',
+    '#D render service',
+    'Server (# threads)',
+    'Worker # GPU #',
+    'Rack # server # big',
+  ])('makes no group of %j', (form) => {
+    const labels = ['1', '2'].map((number) => form.replaceAll('#', number));
+    expect(partsIn(`lb --> ${boxesOf(labels)}`)).toMatch(/^\S+ 1\??, \S+ 1\??$/);
+  });
+
+  it.each([
+    ['a chain', 'api --> a --> b'],
+    ['other callers', 'api --> a; users --> b'],
+    ['other callees', 'api --> a & b; a --> Redis; b --> Postgres'],
+  ])('makes no group of boxes with %s', (_, arrows) => {
+    const parts = partsIn(`${arrows}; a[Server 1 big]; b[Server 2 big]`);
+    expect(parts.match(/service \d/g)).toEqual(['service 1', 'service 1']);
+  });
+
+  it('makes the same groups wherever it stands', () => {
+    const word = fc.stringMatching(/^Z[aeiou][bdfgklmprt][aeiou][bfgkpt]$/);
+    const names = fc.record({
+      words: fc.tuple(word, word, fc.constantFrom('service', 'worker', 'cache', 'DB')),
+      gap: fc.constantFrom(' ', '-', '_'),
+      form: fc.constantFrom('@', '#@', '0@', '00@', '(@)'),
+      numbers: fc.shuffledSubarray([1, 2, 3, 4], { minLength: 2 }),
+      caller: fc.constantFrom('lb', 'api', 'api --> Queue', 'api --> Kafka'),
+    });
+    const law = fc.property(names, ({ words, gap, form, numbers, caller }) => {
+      const [last, ...inner] = [3, 2, 1, 0].map((place) => {
+        const labels = numbers.map((number) =>
+          words.toSpliced(place, 0, form.replace('@', String(number))).join(gap),
+        );
+        return partsIn(`${caller} --> ${boxesOf(labels)}`).replaceAll('?', '');
+      });
+      expect(inner).toEqual([last, last, last]);
+    });
+    fc.assert(law, RUNS);
+  }, 600_000);
+
+  it('makes one group behind a work queue, which writes once for each job', () => {
+    const body = `api --> Queue --> ${boxesOf([1, 2, 3].map((i) => `Worker ${i} GPU`))} --> db`;
+    expect(partsIn(body)).toBe('database 1, queue 1, worker 3?');
+    const { count } = runSystem(chart(body).scenario, 7, ['5s crash users']);
+    expect(count('Queue.accepted')).toBeGreaterThan(5);
+    expect(count('db.requests.completed')).toBe(count('Queue.accepted'));
+  });
+
+  it.each([
+    ['Worker 1 GPU|Worker 2 GPU', ['worker-1-gpu', 'worker-2-gpu']],
+    ['1st server|2nd server', ['n0', 'n1']],
+  ])('leaves %j the names by which inputs know them', (labels, ids) => {
+    const { scenario } = chart(`lb --> ${boxesOf(labels.split('|'))}`);
+    expect(scenario.nodes.filter(({ group }) => group).map(({ id }) => id)).toEqual(ids);
+  });
+});
+
 describe('a consensus cluster', () => {
   const FOLLOWERS = 'f[Follower] & g[Follower]';
 

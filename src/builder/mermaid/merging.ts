@@ -1,7 +1,7 @@
 /** Boxes that are members of one part: a store and its replicas, numbered twins, or a person and their device. */
 import type { Choices } from './choices';
 import type { Arrow } from './diagram';
-import { weighInstances, withoutMarks } from './numbering';
+import { renumber, weighInstances, withoutMarks } from './numbering';
 import { doubt, isAmong, isDrawn, neighboursIn, type Guess } from './parts';
 import { BROKERS, SOURCES, STORES } from './roles';
 import { affirmedWords, COPY, isBareNumber, ORIGINAL, plainWords, textIn } from './words';
@@ -11,9 +11,11 @@ const ANY_SERVICE = /^\P{L}*(?:micro-?)?(?:service|svc)$/iu;
 const REPLICATES = /replica|stand ?by/;
 
 /** These words do not say which data a store holds. */
-const OF_ANY_STORE = /^(?:\d+|[a-z]|db|database|read|only|hot|warm|a?sync)?$/;
+const OF_ANY_STORE = /^(?:\d+(?:st|nd|rd|th)?|[a-z]|db|database|read|only|hot|warm|a?sync)?$/;
 
-const unmarked = ({ label, box }: Guess): string => withoutMarks(label, box?.numbered?.includes(textIn(box)));
+const isNumbered = ({ box }: Guess): boolean => box?.numbered?.includes(textIn(box)) ?? false;
+const markedLast = ({ label, renumbered }: Guess): string => renumbered?.label ?? label;
+const unmarked = (guess: Guess): string => withoutMarks(markedLast(guess), isNumbered(guess));
 const stemOf = (guess: Guess): string => unmarked(guess) || guess.label;
 const wordsOf = ({ box }: Guess): string =>
   affirmedWords(box?.lines.join(' , ') ?? '').replaceAll(' , ', ' ');
@@ -131,17 +133,22 @@ function weighTwins(twins: readonly Guess[], callers: readonly Guess[]): ReturnT
   if (isAmong(['shard', ...BROKERS], twins[0])) return 'stated';
   const isBalanced = callers.some(({ part }) => part === 'balancer');
   const evidence = weighInstances(
-    twins.map((one) => ({ label: one.label, stem: unmarked(one) })),
+    twins.map((one) => ({ label: markedLast(one), stem: unmarked(one) })),
     isBalanced,
   );
   // "Worker 1" above "mail" and "Worker 2" above "video" do different work.
   const differs = new Set(twins.map(({ box }) => keyOfLines(box?.lines.slice(1) ?? []))).size > 1;
-  return !differs ? evidence : evidence === 'stated' ? 'guessed' : 'none';
+  if (differs) return evidence === 'stated' ? 'guessed' : 'none';
+  return evidence === 'stated' && twins.some(({ renumbered }) => renumbered?.isDoubtful)
+    ? 'guessed'
+    : evidence;
 }
 
 /** Twins become a group. */
 function mergeTwins(guesses: readonly Guess[], arrows: readonly Arrow[], join: Join): void {
   const around = neighboursIn(guesses, arrows);
+  const names = guesses.map((one) => ({ label: one.label, isNumbered: isNumbered(one) }));
+  for (const [i, renumbered] of renumber(names).entries()) guesses[i].renumbered = renumbered;
   for (const twins of twinsIn(guesses, arrows).filter(({ length }) => length > 1)) {
     const [host, ...guests] = twins;
     const calleesOf = (twin: Guess): string[] =>
@@ -187,11 +194,13 @@ function mergeTwins(guesses: readonly Guess[], arrows: readonly Arrow[], join: J
       doubt(host, 'Its twins are taken for its replicas.');
     }
     // Released imports had these as separate components, and an input may name them so.
-    const isPlainGroup =
-      !isAmong(['worker', 'shard', 'replica', ...BROKERS], host) && host.count === guests.length + 1;
+    const isPlainGroup = !isAmong(['shard', 'replica', ...BROKERS], host) && host.count === guests.length + 1;
     const isBalanced = !isAmong(STORES, host) && around(host).callers.some(({ part }) => part === 'balancer');
-    if (isPlainGroup && !isBalanced && guests.every(({ label }) => label !== host.label))
-      host.memberLabels = [host, ...guests].map(({ label }) => label);
+    const wereApart = host.renumbered !== undefined || (host.part !== 'worker' && !isBalanced);
+    if (isPlainGroup && wereApart && guests.every(({ label }) => label !== host.label))
+      host.memberLabels = twins.map(({ key, label, renumbered }) =>
+        renumbered && !/^[a-z]/i.test(label) ? key : label,
+      );
     host.label = stemOf(host);
   }
 }

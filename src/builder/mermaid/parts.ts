@@ -6,6 +6,7 @@ import { LEFT_OUT, type Choices } from './choices';
 import type { Arrow, Box } from './diagram';
 import { headIn, ownClues, ownRole, weighClues, type Clue, type Weighing } from './evidence';
 import { ASIDE, BROKERS, ENTRANCES, PASS_THROUGH, RELAYS, SOURCES, STORES } from './roles';
+import type { Renumbered } from './numbering';
 import { overrule } from './overruling';
 import { isSettled, riskOf } from './risks';
 import { isProgramInCylinder, structureOf, type Placed, type Surroundings } from './structure';
@@ -16,6 +17,8 @@ export interface Guess {
   key: string;
   box?: Box;
   label: string;
+  /** Set if a number inside its label tells it from other boxes. */
+  renumbered?: Renumbered;
   /** A key of `BOX_CHOICES`. Until the arrows are weighed it is a role, or empty. */
   part: string;
   /** What the box is, where a component only stands in for it. */
