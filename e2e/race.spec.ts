@@ -65,4 +65,11 @@ test('a file with columns: the keys are found and can be looked for elsewhere; w
   await view.getByRole('combobox', { name: 'Keys of orders.csv' }).selectOption('column 1: ann, bob');
   await expect(view.getByText('On orders.csv: 4 reads of 2 keys')).toBeVisible();
   await expect(view.getByRole('alert')).toBeHidden();
+
+  await give('words.txt', Buffer.from('fetch tea\nflush tea\nfetch jam\nfetch egg'));
+  await expect(view.getByRole('alert')).toContainText(
+    'Whole lines were taken as keys, but they could be in “column 2”',
+  );
+  await give('memory.txt', Buffer.from('l 0xa018 2\ns 0xa040 3\nl 0xa040 1\nl 0xa018 3'));
+  await expect(view.getByText('On memory.txt: 4 reads of 2 keys')).toBeVisible();
 });

@@ -28,6 +28,7 @@ export function ColumnChoice({ list }: { list: TabularList }) {
       </div>
     );
   }
+  const taken = columns.all.find((_, index) => index === columns.keys);
   return (
     <>
       <label className={styles.columns}>
@@ -47,9 +48,9 @@ export function ColumnChoice({ list }: { list: TabularList }) {
       </label>
       {columns.alternative !== undefined && (
         <p className={styles.problems} role="alert">
-          The keys were taken from “{columns.all[columns.keys]?.title}”, but they could be in “
-          {columns.all[columns.alternative]?.title}”: check the values in the menu, and choose the right
-          column.
+          {taken ? `The keys were taken from “${taken.title}”` : 'Whole lines were taken as keys'}, but they
+          could be in “{columns.all[columns.alternative]?.title}”: check the values in the menu, and choose
+          the right column.
         </p>
       )}
     </>

@@ -10,7 +10,7 @@ export interface Row {
 /** The structure of a list. */
 export interface Form {
   /**
-   * `plain`: a row is a key. `words`: white space separates the cells. `counted`: the first cell is the number of
+   * `plain`: a row is a key. `words`: a log or phrases, with any number of cells. `counted`: the first cell is the number of
    * times that the second one occurred. `monitor`: commands of Redis.
    */
   kind: 'plain' | 'table' | 'words' | 'counted' | 'monitor';

@@ -23,12 +23,12 @@ export interface ListAnalysis {
 }
 
 /** The kind of values in a column; `same`: all rows have the same value, or none. */
-type ColumnKind = Look | 'same';
+type ColumnKind = Look | 'address' | 'same';
 /** The kind of value in a cell. */
 type Look = 'request' | 'time' | 'operation' | 'client' | 'path' | 'number' | 'text';
 
 const OPERATION =
-  /^([rw]s?|read|write|gets?|set|add|replace|append|prepend|cas|delete|incr|decr|head|post|put|patch|options|hit|miss|rest\.\w+\.\w+)$/i;
+  /^([rw]s?|[ilms]|read|write|load|store|gets?|set|add|replace|append|prepend|cas|delete|incr|decr|head|post|put|patch|options|hit|miss|rest\.\w+\.\w+)$/i;
 const LOOKS: readonly [Look, RegExp][] = [
   ['request', /^[A-Z]{3,10} \S+( HTTP\/[\d.]+)?$/],
   ['time', /^(\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/. ](\w{3}|\d\d?)[-/. ]\d{4}(?!\d)|\d\d?:\d\d(:\d\d)?\b)/],
@@ -37,6 +37,8 @@ const LOOKS: readonly [Look, RegExp][] = [
   ['path', /^(\w+:\/)?\/\S*$/],
   ['number', /^[-+]?\d+([.,]\d+)?(e[-+]?\d+)?$/i],
 ];
+/** A hexadecimal number. Without its prefix it needs more digits than a short word or a code has. */
+const ADDRESS = /^(0x[\da-f]+:?|[\da-f]{6,16})$/i;
 /** Words that stand for an empty cell. */
 const NOTHING = /^(-|n\/?a|null|none|nan|\\n)?$/i;
 /** The share of the cells that must look alike, or of the lines that must differ. */
@@ -48,7 +50,7 @@ const MEASUREMENT =
 const UNIX_TIME = /^1\d{9}(\d{3})*([.,]\d+)?$/;
 const NEVER_KEYS: readonly ColumnKind[] = ['operation', 'client'];
 /** The kinds of columns that only logs have. */
-const OF_LOGS: readonly ColumnKind[] = ['request', 'operation', 'client', 'path'];
+const OF_LOGS: readonly ColumnKind[] = ['request', 'operation', 'client', 'path', 'address'];
 
 /**
  * The usual names of columns with keys, the most certain first. In a list with a single column, only the first few
@@ -73,11 +75,12 @@ const OTHER_TITLE = new RegExp(
 );
 const HEADER_ROWS = 5;
 
-type Layout = readonly ('number' | 'text' | 'operation' | 'rising' | 'few')[];
+type Layout = readonly ('number' | 'text' | 'operation' | 'address' | 'rising' | 'few')[];
 
 /**
- * Formats of traces without titles: the UMass repository, MSR Cambridge, ARC, LRB and Twitter. `keys` is the column
- * that the readers of Caffeine's simulator use. Other tables can have a short layout by chance, so its margin is small.
+ * Formats of traces without titles: the UMass repository, MSR Cambridge, ARC, LRB, Twitter and memory accesses. `keys`
+ * is the column that the readers of Caffeine's simulator use. Other tables can have a short layout by chance, so its
+ * margin is small.
  */
 const TRACES: readonly { columns: Layout; keys: number; margin?: number }[] = [
   { columns: ['number', 'number', 'number', 'operation', 'number'], keys: 1 },
@@ -85,6 +88,7 @@ const TRACES: readonly { columns: Layout; keys: number; margin?: number }[] = [
   { columns: ['number', 'number', 'number', 'rising'], keys: 0 },
   { columns: ['rising', 'number', 'number'], keys: 1 },
   { columns: ['number', 'text', 'number', 'number', 'number', 'operation', 'number'], keys: 1, margin: 1 },
+  { columns: ['operation', 'address', 'number'], keys: 1, margin: 1 },
 ];
 
 const VALUES_SHOWN = 3;
@@ -103,7 +107,13 @@ export function findKeys(form: Form): ListAnalysis {
     ({ cells }) =>
       cells.length >= Math.min(width, form.kind === 'words' || form.kind === 'monitor' ? 2 : width),
   );
-  const headers = form.titles ? 0 : countHeaders(full.map(({ cells }) => cells));
+  const isUneven = rows.filter(({ cells }) => cells.length === width).length < NEARLY_ALL * rows.length;
+  const headers = form.titles
+    ? 0
+    : countHeaders(
+        full.map(({ cells }) => cells),
+        form.kind === 'words' && isUneven,
+      );
   const body = full.slice(headers);
   const columns = Array.from({ length: width }, (_, place) => body.map(({ cells }) => cells[place] ?? ''));
   const kinds = columns.map(kindOf);
@@ -117,21 +127,30 @@ export function findKeys(form: Form): ListAnalysis {
     title: titles?.[place] || `column ${place + 1}`,
     values: [...new Set(values)].filter((value) => value !== '').slice(0, VALUES_SHOWN),
   }));
+  if (choice.keys === WHOLE_LINE && headers === 0) {
+    // A phrase of one word at the top is no title.
+    const titleLines = countHeaders(rows.map(({ row }) => [row.text]));
+    found.fromLine = rows[titleLines].row.line;
+  }
   return { ...found, columns: { all, ...choice } };
 }
 
-/** The number of title rows at the top: up to the last row that names the columns or their units. */
-function countHeaders(all: readonly Cells[]): number {
+/**
+ * The number of title rows at the top: up to the last row that names the columns or their units.
+ * @param mayBePhrases one name of a column makes no header, as in `key lime pie`
+ */
+function countHeaders(all: readonly Cells[], mayBePhrases = false): number {
   let count = Math.min(HEADER_ROWS, all.length - 1);
-  while (count > 0 && !isHeader(all[count - 1], all.slice(count))) count--;
+  while (count > 0 && !isHeader(all[count - 1], all.slice(count), mayBePhrases)) count--;
   return Math.max(0, count);
 }
 
-function isHeader(cells: Cells, below: readonly Cells[]): boolean {
+function isHeader(cells: Cells, below: readonly Cells[], mayBePhrases: boolean): boolean {
   const under = cells.map((_, place) => below.map((row) => row[place] ?? ''));
   if (cells.some((cell, place) => cell !== '' && under[place].includes(cell))) return false;
   const known = cells.length > 1 ? [...KEY_NAMES, OTHER_NAMES] : KEY_NAMES.slice(0, SURE_NAMES);
-  if (cells.some((cell) => known.some((name) => name.test(cell)))) return true;
+  const names = cells.filter((cell) => known.some((name) => name.test(cell))).length;
+  if (names > (mayBePhrases ? cells.length / 2 : 0)) return true;
   // The row has words, and the rows below it have numbers.
   return (
     cells.every((cell) => lookOf(cell) === 'text') &&
@@ -159,7 +178,8 @@ function kindOf(values: Cells): ColumnKind {
   const filled = filledOf(values);
   if (filled.length === 0 || (values.length > 1 && new Set(values).size === 1)) return 'same';
   if (rises(values)) return 'time';
-  return LOOKS.find(([look]) => areNearlyAll(filled, (value) => lookOf(value) === look))?.[0] ?? 'text';
+  const shared = LOOKS.find(([look]) => areNearlyAll(filled, (value) => lookOf(value) === look))?.[0];
+  return shared ?? (areNearlyAll(filled, (value) => ADDRESS.test(value)) ? 'address' : 'text');
 }
 
 /** The cells that are not empty. */
@@ -222,18 +242,26 @@ function placeOfKeys(
     const repeat = !kinds.includes('time') && new Set(lines).size < NEARLY_ALL * lines.length;
     const vary = kinds.filter((kind) => kind !== 'same').length;
     // Many lines that hardly repeat would give no hits, so a part of each is more likely the key.
-    const arePhrases = numbers === 0 && lines.length <= CLEARLY * HANDFUL;
-    if (numbers < columns.length && (arePhrases || vary < 2 || repeat)) return { keys: WHOLE_LINE };
+    const arePhrases = numbers === 0 && (repeat || lines.length <= CLEARLY * HANDFUL);
+    if (numbers < columns.length && (arePhrases || vary < 2)) return wholeLines(lines, columns);
     if (numbers < columns.length && kinds[0] !== 'time') return { keys: null };
   }
   // Names of people contain a comma: `Lovelace, Ada`.
   if (kinds.every((kind) => kind === 'text') && !lines.some((line) => /[,;|\t]\S/.test(line)))
-    return { keys: WHOLE_LINE };
+    return wholeLines(lines, columns);
   const hint =
     only((place) => kinds[place] === 'request', Infinity) ??
     only((place) => kinds[place] === 'path', CLEARLY) ??
+    only((place) => kinds[place] === 'address' && columns[place].some((cell) => /^0x/i.test(cell)), 1) ??
     only((place) => place === trace?.keys, trace?.margin ?? 1 / CLEARLY);
   return chooseColumn(described, hint);
+}
+
+/** Each line is a key. The column with the most values is in question, unless it gives as many keys. */
+function wholeLines(lines: readonly string[], columns: readonly Cells[]): Choice {
+  const counts = columns.map((cells) => new Set(cells).size);
+  const most = Math.max(...counts);
+  return { keys: WHOLE_LINE, alternative: most < new Set(lines).size ? counts.indexOf(most) : undefined };
 }
 
 function columnOf(cells: Cells, kind: ColumnKind, title: string): Column {
@@ -244,7 +272,7 @@ function columnOf(cells: Cells, kind: ColumnKind, title: string): Column {
   const hasOtherTitle = OTHER_TITLE.test(words);
   const filled = filledOf(cells);
   const isMeasured = CLEARLY * filled.filter((cell) => MEASUREMENT.test(cell)).length > filled.length;
-  if (kind === 'time' || drifts(filled)) {
+  if (kind === 'time' || (kind !== 'address' && drifts(filled))) {
     const isTime = isMeasured || !areNumbers(filled) || areNearlyAll(filled, (cell) => UNIX_TIME.test(cell));
     return { cells, holds: isTime ? 'time' : 'ordered', hasOtherTitle };
   }
@@ -255,6 +283,7 @@ function columnOf(cells: Cells, kind: ColumnKind, title: string): Column {
 function hasLayout(columns: readonly Cells[], layout: Layout): boolean {
   const fits = (wanted: Layout[number], values: Cells): boolean => {
     if (wanted === 'rising') return rises(values) || drifts(values);
+    if (wanted === 'address') return kindOf(values) === wanted;
     if (wanted === 'few') return new Set(values).size <= HANDFUL;
     return areNearlyAll(filledOf(values), (value) => lookOf(value) === wanted);
   };

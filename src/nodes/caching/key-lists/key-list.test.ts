@@ -223,6 +223,8 @@ describe('the column with the keys is found', () => {
 describe('a list without columns stays one', () => {
   it.each([
     ['names of two words', ['Main Page', 'Ada Lovelace', 'Main Page']],
+    ['search phrases', ['shoes', 'red shoes', 'iphone 15 case', 'red shoes', 'cheap flights']],
+    ['phrases with the name of a column', ['key lime pie', 'red shoes', 'iphone 15 pro case', 'red shoes']],
     ['words with numbers', ['user 7', 'user 8', 'user 7']],
     ['names the other way round', ['Lovelace, Ada', 'Hopper, Grace', 'Lovelace, Ada']],
     ['hash tags', ['#cats', '#dogs', '#cats']],

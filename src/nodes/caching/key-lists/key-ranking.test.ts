@@ -122,6 +122,65 @@ describe('made-up rows in the layout of a public trace', () => {
   });
 });
 
+describe('a trace of addresses is read by its address', () => {
+  const hex: Cell = (_, object) => (0x4020a00 + 24 * object).toString(16).padStart(8, '0');
+  const prefixed: Cell = (row, object) => `0x${hex(row, object)}`;
+
+  it.each<[string, Cell[], number]>([
+    ['of Caffeine', [oneOf('l', 's'), prefixed, client], 1],
+    ['with penalties', [oneOf('l', 's'), prefixed, client, oneOf(1), oneOf(100, 200)], 1],
+    ['with unknown operations', [oneOf('fetch', 'flush'), prefixed, client], 1],
+    ['with numbered operations', [oneOf(0, 1, 2), hex], 1],
+    ['with the operation last', [hex, oneOf('R', 'W')], 0],
+    ['in decimal', [oneOf('l', 's'), block, oneOf(1, 2, 3)], 1],
+  ])('%s', (_, cells, keys) => {
+    for (const separator of [' ', '  ', ',', '\t']) {
+      const text = textOf(null, cells, separator);
+      expect(guessOf(text)).toEqual([keys]);
+      expect(readKeyList(text).names).toHaveLength(140);
+    }
+  });
+
+  it('though the addresses only rise', () => {
+    expect(guessOf(textOf(null, [oneOf('l', 's'), (row) => prefixed(row, row >> 1), client], ' '))).toEqual([
+      1,
+    ]);
+  });
+
+  it('among the messages of Valgrind and of its program', () => {
+    const rows = textOf(
+      null,
+      [oneOf('I ', ' L', ' S', ' M'), (row, object) => `${hex(row, object)},${1 + (row % 11)}`],
+      ' ',
+    );
+    const { names, reads, problems } = readKeyList(`==7== Lackey\n${rows}\nhello world\n==7== Exit code: 0`);
+    expect([names[0], names.length, reads.length]).toEqual(['04020a00', 140, ROWS]);
+    expect(problems).toEqual([
+      'Lines 1 and 243 are comments and were left out.',
+      'Line 242 is without a key and was left out.',
+    ]);
+  });
+});
+
+it('takes no whole lines in silence, whatever their fields and separators are', () => {
+  const others = [oneOf('fetch', 'flush'), op, client, oneOf(1, 2, 3), oneOf('eu', 'us', 'asia')];
+  const logs = fc.record({
+    key: fc.constantFrom(block, hash, name, path),
+    rest: fc.subarray(others, { minLength: 1, maxLength: 3 }),
+    place: fc.nat(3),
+    separator: fc.constantFrom(' ', '\t', ',', ', ', ';', '|'),
+    isUneven: fc.boolean(),
+  });
+  const law = fc.property(logs, ({ key, rest, place, separator, isUneven }) => {
+    const lines = textOf(null, rest.toSpliced(place, 0, key), separator).split('\n');
+    const text = lines.map((line, row) => (isUneven && row % 3 === 0 ? `${line}${separator}x` : line));
+    const { columns } = readKeyList(text.join('\n'));
+    expect(columns).toBeDefined();
+    if (columns?.keys === -1) expect(columns.alternative).toBeDefined();
+  });
+  fc.assert(law, { seed: 1 });
+});
+
 describe('the keys are not', () => {
   it.each<[string, string | null, Cell[]]>([
     ['times that are out of order', null, [(row) => 1000 + row - 3 * (row % 2), block]],

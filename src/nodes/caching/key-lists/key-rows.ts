@@ -17,6 +17,9 @@ const HEAD_CHARS = 65_536;
 const AGREE = 0.9;
 /** The most lines over which a cell in quotes can continue. */
 const LINES_IN_CELL = 20;
+const SEPARATORS = ['\t', ';', '|', ','];
+/** An operation, an address and a size with two different separators, as Valgrind prints them: `L 04a2b0,8`. */
+const ACCESS = /^([ILSMRW])\s+((?:0x)?[\da-fA-F]+),\s*(\d+)$/;
 
 /** Finds the structure of a text. @returns part of a sentence when the text begins as JSON but is not valid */
 export function formOf(text: string): Form | string {
@@ -39,6 +42,8 @@ export function formOf(text: string): Form | string {
   const words: Form = { ...plain, kind: 'words', cellsOf: (row, most) => wordsIn(row.text, most) };
   if (looked.filter((row) => isMonitorLine(row.text)).length > looked.length / 2)
     return { ...words, kind: 'monitor', titles: MONITOR_TITLES };
+  if (looked.filter((row) => ACCESS.test(row.text)).length > looked.length / 2)
+    return { ...words, cellsOf: (row) => ACCESS.exec(row.text)?.slice(1) ?? [] };
   const numbered = numberedForm(text);
   if (numbered) return { ...plain, kind: numbered, cellsOf: (row) => numberAndRest(row.text) };
   const separator = separatorOf(looked);
@@ -48,7 +53,13 @@ export function formOf(text: string): Form | string {
   }
   // The lines of a log may have different numbers of words.
   const several = looked.filter((row) => row.text.includes(' ')).length;
-  return several > looked.length / 2 ? words : plain;
+  if (several > looked.length / 2) return words;
+  // So may lines with another separator: `get,a` and `set,a,120`.
+  const uneven = SEPARATORS.find(
+    (one) =>
+      looked.length > 1 && looked.filter((row) => row.text.includes(one)).length >= AGREE * looked.length,
+  );
+  return uneven ? { ...words, cellsOf: (row, most) => cellsBetween(row.text, uneven, most) } : plain;
 }
 
 /** The rows that are analysed: the first ones that are not empty. */
@@ -66,8 +77,8 @@ export function isMark(line: string): boolean {
   return MARKS.includes(line.charAt(0)) && (line === '*' || MARK.test(line));
 }
 
-const MARKS = '*#/-%;sS`';
-const MARK = /^#(?!DIV|N\/A|REF|VALUE|NAME|NUM|NULL)(\S*\s|$)|^(\/\/|--|%|;)(\s|$)|^sep=.$|^```/i;
+const MARKS = '*#/-%;sS`=';
+const MARK = /^#(?!DIV|N\/A|REF|VALUE|NAME|NUM|NULL)(\S*\s|$)|^(\/\/|--|%|;)(\s|$)|^sep=.$|^==\d+==|^```/i;
 
 /**
  * The lines of a text with any line ending, without the white space around them. The empty text after the last line
@@ -158,7 +169,7 @@ function separatorOf(rows: readonly Row[]): string | null {
     const from = counts.indexOf(width);
     return width > 1 && counts.filter((count) => count === width).length >= AGREE * (counts.length - from);
   };
-  return ['\t', ';', '|', ','].find(fits) ?? null;
+  return SEPARATORS.find(fits) ?? null;
 }
 
 /** The most frequent number. */
