@@ -1,6 +1,7 @@
 /**
- * The labs beside real programs: the lab's side of the first table of `docs/reference/accuracy.md`. A lab's median must lie in the
- * range that the program gave, unless a test says otherwise. With `FAULTLINE_LONG=1` there are 200 seeds, and the figures are printed.
+ * The labs beside real programs: the lab's side of "Compared with real programs" in `docs/reference/accuracy.md`. A lab's
+ * median must lie in the range that the program gave, unless a test says otherwise. With `FAULTLINE_LONG=1` there are 200
+ * seeds, and the figures are printed.
  */
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../kernel/network/message';
@@ -13,6 +14,8 @@ import { runViewOf } from '../run/metrics/view';
 import type { KnobValues } from '../scenario/model/build';
 import { lab as gossip } from './gossip/lab';
 import { lab as balancing } from './load-balancing/lab';
+import { lesson as balancingLesson } from './load-balancing/lesson';
+import { failsFast } from './load-balancing/situations';
 import { lab as raft } from './raft/lab';
 import { lab as limiting } from './rate-limiting/lab';
 import { lab as replication } from './replication/lab';
@@ -83,6 +86,41 @@ describe('HAProxy', PATIENT, () => {
       lost[1],
     );
   });
+
+  /** The lesson's system, 8 s after a fault. HAProxy's figures are means, so these are too. */
+  function policyMeans(name: string, policy: KnobValues) {
+    const meanOf = (what: string, inputs: readonly string[], read: (run: Measured) => number): number => {
+      const runs = runsOf(balancing, { ...balancingLesson.opening, ...policy }, SEEDS, 6, 0);
+      const values = Array.from(runs, (run) => read(run.give(...inputs).goTo(8)));
+      const mean = values.reduce((sum, value) => sum + value) / SEEDS;
+      if (IS_LONG) console.info(`${name}, ${what}: ${mean} (${Math.min(...values)}, ${Math.max(...values)})`);
+      return mean;
+    };
+    return {
+      queued: meanOf('queued', ['0s slow s3 10'], (run) => run.gauge('s3.queueLength')),
+      failed: meanOf('failed', failsFast('s2'), (run) => run.count(...FAILED)),
+    };
+  }
+  const between = (least: number, most: number): unknown =>
+    expect.toSatisfy((mean: number) => mean >= least && mean <= most, `between ${least} and ${most}`);
+
+  it.each([
+    ['roundRobin', false, between(57, 70), between(68, 88)],
+    ['leastConnections', false, between(1, 7), between(111, 133)],
+    ['random', false, between(55, 75), between(75, 96)],
+    // With two different servers the queue is shorter than any of HAProxy's. With its independent draws it is as long.
+    ['powerOfTwo', false, expect.toSatisfy((mean: number) => mean < 8), between(94, 116)],
+    ['powerOfTwo', true, between(8, 15), between(94, 116)],
+  ])(
+    '%s, independent draws %s: the queue at a slow server, and the failures',
+    (strategy, isIndependent, queued, failed) => {
+      const policy = { 'lb.strategy': strategy, 'lb.withReplacement': isIndependent };
+      expect(policyMeans(`${strategy}${isIndependent ? ', independent' : ''}`, policy)).toEqual({
+        queued,
+        failed,
+      });
+    },
+  );
 });
 
 describe('Serf', PATIENT, () => {

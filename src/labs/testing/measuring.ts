@@ -76,12 +76,17 @@ export class Measured {
   }
 
   count(...metrics: string[]): number {
-    const { model, world } = this.sim;
-    return metrics.reduce((sum, metric) => {
-      const place = model.catalog.places.get(metric);
-      if (!place) throw new Error(`There is no metric called ${metric}.`);
-      return sum + world.metrics.counters[place.index];
-    }, 0);
+    return metrics.reduce((sum, metric) => sum + this.sim.world.metrics.counters[this.indexOf(metric)], 0);
+  }
+
+  gauge(metric: string): number {
+    return this.sim.world.metrics.gauges[this.indexOf(metric)];
+  }
+
+  private indexOf(metric: string): number {
+    const place = this.sim.model.catalog.places.get(metric);
+    if (!place) throw new Error(`There is no metric called ${metric}.`);
+    return place.index;
   }
 
   /** The running nodes in a mode. */
