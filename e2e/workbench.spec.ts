@@ -93,7 +93,7 @@ test('Help leads to the limits of the lab, and prepares a report with the moment
   await openAt(page, 'raft', 2);
   await workbench(page).help('How real is this lab?');
   const howReal = page.getByRole('dialog', { name: 'How real is this lab?' });
-  await expect(howReal).toContainText(/measured against etcd.+1\.26 s.+Commands are not batched/s);
+  await expect(howReal).toContainText(/measured against etcd.+1\.23 s.+Commands are not batched/s);
   const [limits] = await Promise.all([
     page.context().waitForEvent('page'),
     howReal.getByRole('link', { name: 'What all labs leave out' }).click(),

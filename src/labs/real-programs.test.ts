@@ -46,10 +46,18 @@ function expectWithin(name: string, values: readonly number[], least: number, mo
   expect(median, name).toBeLessThanOrEqual(most);
 }
 
+function expectMeanWithin(name: string, values: readonly number[], [least, most]: readonly number[]): void {
+  const mean = values.reduce((sum, value) => sum + value) / values.length;
+  if (IS_LONG) console.info(`${name}: mean ${mean} (${Math.min(...values)}, ${Math.max(...values)})`);
+  expect(mean, name).toBeGreaterThanOrEqual(least);
+  expect(mean, name).toBeLessThanOrEqual(most);
+}
+
+// The 10th and 90th percentiles of etcd 3.4.16, from `src/tools/scripts/measure-etcd.mjs`.
 describe('etcd', PATIENT, () => {
   it.each([
-    [3, 1.03, 1.77],
-    [5, 0.93, 1.66],
+    [3, 0.95, 1.66],
+    [5, 0.93, 1.3],
   ])('%i members are without a leader as long after a kill', (members, p10, p90) => {
     const knobs = { ...NEAR, ...presetOf(raft, 'etcd'), 'servers.present': members };
     const secs = Array.from(runsOf(raft, knobs, SEEDS, 5, 1), (run) =>
@@ -87,40 +95,27 @@ describe('HAProxy', PATIENT, () => {
     );
   });
 
-  /** The lesson's system, 8 s after a fault. HAProxy's figures are means, so these are too. */
-  function policyMeans(name: string, policy: KnobValues) {
-    const meanOf = (what: string, inputs: readonly string[], read: (run: Measured) => number): number => {
-      const runs = runsOf(balancing, { ...balancingLesson.opening, ...policy }, SEEDS, 6, 0);
-      const values = Array.from(runs, (run) => read(run.give(...inputs).goTo(8)));
-      const mean = values.reduce((sum, value) => sum + value) / SEEDS;
-      if (IS_LONG) console.info(`${name}, ${what}: ${mean} (${Math.min(...values)}, ${Math.max(...values)})`);
-      return mean;
-    };
-    return {
-      queued: meanOf('queued', ['0s slow s3 10'], (run) => run.gauge('s3.queueLength')),
-      failed: meanOf('failed', failsFast('s2'), (run) => run.count(...FAILED)),
-    };
-  }
-  const between = (least: number, most: number): unknown =>
-    expect.toSatisfy((mean: number) => mean >= least && mean <= most, `between ${least} and ${most}`);
-
+  // HAProxy's figures for its policies are means, 8 s after a fault in the lesson's system.
   it.each([
-    ['roundRobin', false, between(57, 70), between(68, 88)],
-    ['leastConnections', false, between(1, 7), between(111, 133)],
-    ['random', false, between(55, 75), between(75, 96)],
-    // With two different servers the queue is shorter than any of HAProxy's. With its independent draws it is as long.
-    ['powerOfTwo', false, expect.toSatisfy((mean: number) => mean < 8), between(94, 116)],
-    ['powerOfTwo', true, between(8, 15), between(94, 116)],
-  ])(
-    '%s, independent draws %s: the queue at a slow server, and the failures',
-    (strategy, isIndependent, queued, failed) => {
-      const policy = { 'lb.strategy': strategy, 'lb.withReplacement': isIndependent };
-      expect(policyMeans(`${strategy}${isIndependent ? ', independent' : ''}`, policy)).toEqual({
-        queued,
-        failed,
-      });
-    },
-  );
+    ['roundRobin', false, [57, 70], [68, 88]],
+    ['leastConnections', false, [1, 7], [111, 133]],
+    ['random', false, [55, 75], [75, 96]],
+    // A miss: with two different servers, the queue stays below HAProxy's range. With its independent draws it is inside.
+    ['powerOfTwo', false, [0, 8], [94, 116]],
+    ['powerOfTwo', true, [8, 15], [94, 116]],
+  ])('%s, independent draws %s: %j are queued, and %j fail', (strategy, isIndependent, queued, failed) => {
+    const knobs = {
+      ...balancingLesson.opening,
+      'lb.strategy': strategy,
+      'lb.withReplacement': isIndependent,
+    };
+    const after = (inputs: string[]): Measured[] =>
+      Array.from(runsOf(balancing, knobs, SEEDS, 6, 0), (run) => run.give(...inputs).goTo(8));
+    const queues = after(['0s slow s3 10']).map((run) => run.gauge('s3.queueLength'));
+    const failures = after(failsFast('s2')).map((run) => run.count(...FAILED));
+    expectMeanWithin('queued', queues, queued);
+    expectMeanWithin('failed', failures, failed);
+  });
 });
 
 describe('Serf', PATIENT, () => {
