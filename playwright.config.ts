@@ -28,6 +28,7 @@ const NEEDLESS = [
 
 export default defineConfig<object, { engineName: string }>({
   testDir: 'e2e',
+  grepInvert: process.env.FAULTLINE_LONG === undefined ? /@long\b/ : undefined,
   fullyParallel: true,
   workers: 2,
   forbidOnly: process.env.CI !== undefined,

@@ -21,7 +21,7 @@ import { storiesLater } from './src/tools/vite-plugins/stories/steps-later.ts';
 import { exportsAreValues, listsStayFresh, testFiles } from './src/tools/vite-plugins/unit-tests.ts';
 import { variantNames } from './src/tools/vite-plugins/variant-names.ts';
 
-const { SITE_URL, REPOSITORY_URL, FAULTLINE_UNFINISHED } = process.env;
+const { SITE_URL, REPOSITORY_URL, FAULTLINE_UNFINISHED, FAULTLINE_LONG } = process.env;
 const { ofWorker, ofPage } = notices();
 
 const forBrowser: BuildEnvironmentOptions = {
@@ -91,9 +91,7 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
     // A machine that does much else at the same time is slow, not wrong.
     testTimeout: 30_000,
     hookTimeout: 120_000,
-    tags: [
-      { name: 'slow', description: 'Left out of CI, and run by test:slow, test:changed and test:long.' },
-    ],
+    testNamePattern: FAULTLINE_LONG === undefined ? /^(?!.*@long\b)/ : undefined,
     setupFiles: [
       'src/kernel/testing/setup.ts',
       'src/scenario/testing/setup.ts',

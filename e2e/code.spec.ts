@@ -1,6 +1,6 @@
 /** The Code panel: lit code for a step, counts while the run plays, and the way from a line to an event. */
 import type { Locator, Page } from '@playwright/test';
-import { barriers, clock, expect, MAIN, openAt, openTool, press, seconds, test, workbench } from './support';
+import { barriers, clock, expect, openAt, openTool, press, seconds, test, workbench } from './support';
 
 const heading = (code: Locator) => code.getByRole('heading', { level: 3 });
 const line = (code: Locator, text: string) => code.getByRole('option').filter({ hasText: text }).first();
@@ -19,46 +19,44 @@ async function openElection(page: Page): Promise<void> {
   await openAt(page, 'raft', 1.1, [1e6, 'crash', 's5']);
 }
 
-test(
-  'an election lights the line that decides a vote, also after a step back and in a link',
-  MAIN,
-  async ({ page }) => {
-    await openElection(page);
-    const code = await openTool(page, 'Code');
-    await expect(workbench(page).charts).toBeHidden();
-    await line(code, 'function startElection').click();
-    await expect(heading(code)).toHaveText(/^s\d starts an election for term 2$/);
-    await expect(line(code, 'me.currentTerm += 1')).toContainText('1 → 2');
+test('an election lights the line that decides a vote, also after a step back and in a link @quick', async ({
+  page,
+}) => {
+  await openElection(page);
+  const code = await openTool(page, 'Code');
+  await expect(workbench(page).charts).toBeHidden();
+  await line(code, 'function startElection').click();
+  await expect(heading(code)).toHaveText(/^s\d starts an election for term 2$/);
+  await expect(line(code, 'me.currentTerm += 1')).toContainText('1 → 2');
 
-    await line(code, "return 'granted'").click();
-    await expect(heading(code)).toHaveText(/^s\d handles RequestVote from s\d$/);
-    await expect(narration(page)).toContainText('Next');
-    await expect(decided(code)).toContainText("return 'granted'");
-    await expect(decided(code)).toContainText('decided');
-    await expect(decided(code)).toBeInViewport({ ratio: 1 });
-    await expect(line(code, 'rpc.term > me.currentTerm')).toHaveAccessibleName(
-      /rpc.term is 2\. me.currentTerm is 1\. Result: true\./,
-    );
-    expect(await barriers(page, '[aria-label="Code"]')).toEqual([]);
+  await line(code, "return 'granted'").click();
+  await expect(heading(code)).toHaveText(/^s\d handles RequestVote from s\d$/);
+  await expect(narration(page)).toContainText('Next');
+  await expect(decided(code)).toContainText("return 'granted'");
+  await expect(decided(code)).toContainText('decided');
+  await expect(decided(code)).toBeInViewport({ ratio: 1 });
+  await expect(line(code, 'rpc.term > me.currentTerm')).toHaveAccessibleName(
+    /rpc.term is 2\. me.currentTerm is 1\. Result: true\./,
+  );
+  expect(await barriers(page, '[aria-label="Code"]')).toEqual([]);
 
-    const [lit, title, text] = [await litCode(code), await heading(code).innerText(), await code.innerText()];
-    const second = await seconds(page);
-    await press(page, '.');
-    await clock(page).toBeGreaterThan(second);
-    await expect.poll(() => code.innerText()).not.toBe(text);
-    await press(page, ',');
-    await clock(page).toBe(second);
-    await expect.poll(() => code.innerText()).toBe(text);
-    expect(await litCode(code)).toEqual(lit);
+  const [lit, title, text] = [await litCode(code), await heading(code).innerText(), await code.innerText()];
+  const second = await seconds(page);
+  await press(page, '.');
+  await clock(page).toBeGreaterThan(second);
+  await expect.poll(() => code.innerText()).not.toBe(text);
+  await press(page, ',');
+  await clock(page).toBe(second);
+  await expect.poll(() => code.innerText()).toBe(text);
+  expect(await litCode(code)).toEqual(lit);
 
-    const link = await workbench(page).copyLink();
-    await page.getByRole('button', { name: 'Close Code' }).click();
-    await page.goto('about:blank');
-    await page.goto(link);
-    await expect(heading(code)).toHaveText(title);
-    await expect.poll(() => litCode(code)).toEqual(lit);
-  },
-);
+  const link = await workbench(page).copyLink();
+  await page.getByRole('button', { name: 'Close Code' }).click();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(heading(code)).toHaveText(title);
+  await expect.poll(() => litCode(code)).toEqual(lit);
+});
 
 test('it counts while the run plays, and says when a line does not run or an event is earlier', async ({
   page,

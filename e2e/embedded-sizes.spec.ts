@@ -1,6 +1,7 @@
 /** Labs in frames of several widths: no word is under 12 px, and none is cut off. */
 import type { Frame, Page } from '@playwright/test';
-import { checksLayoutOf, slowTagOf } from '../src/labs/testing/sample';
+import { isInSample } from '../src/kernel/testing/effort';
+import { SAMPLE, slowTagOf } from '../src/labs/testing/sample';
 import { expect, test, testedLabs } from './support';
 
 /** Without a height, the frame gets the one that it asks for. The others are those of code that is in use. */
@@ -61,7 +62,7 @@ async function frameOf(page: Page, id: string): Promise<Frame> {
   return page.frames()[1];
 }
 
-for (const id of testedLabs.filter(checksLayoutOf)) {
+for (const id of testedLabs.filter((one) => isInSample(one, SAMPLE))) {
   test(`${id}: an embedded lab keeps 12 px at any width, and nothing is cut off${slowTagOf(id, ['saga', 'sharding'])}`, async ({
     page,
   }) => {

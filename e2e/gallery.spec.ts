@@ -1,18 +1,6 @@
 /** The front page: quick to appear, alive, and without effect on the user's own runs. */
 import { test as plain, type Page } from '@playwright/test';
-import {
-  barriers,
-  command,
-  expect,
-  isAlive,
-  labs,
-  MAIN,
-  node,
-  openLab,
-  press,
-  test,
-  workbench,
-} from './support';
+import { barriers, command, expect, isAlive, labs, node, openLab, press, test, workbench } from './support';
 
 const index = (page: Page) => page.getByRole('navigation', { name: 'All labs' });
 const line = (page: Page) => workbench(page).narration;
@@ -47,30 +35,28 @@ plain('a running system without its code can be tried again', async ({ page }) =
   await expect(node(page, 's2')).toBeVisible();
 });
 
-test(
-  'pointer and focus play a lab, its button breaks it, and the line leads into it',
-  MAIN,
-  async ({ page }) => {
-    await page.goto('/#/');
-    await expect(line(page).getByRole('button', { name: 'Crash s2' })).toBeVisible();
-    expect(await barriers(page)).toEqual([]);
-    await index(page).getByRole('link', { name: 'Raft' }).focus();
-    await expect(line(page).getByRole('button', { name: 'Crash the leader' })).toBeVisible();
-    // A lab plays only while the picture is in sight.
-    await page.setViewportSize({ width: 1280, height: 1000 });
-    await index(page).getByRole('link', { name: 'Circuit breaker' }).hover();
-    await line(page).getByRole('button', { name: 'Crash dependency' }).click();
-    await expect(line(page)).toContainText('dependency crashed');
-    await expect(line(page).getByRole('link', { name: 'Open this lab' })).toBeFocused();
-    await page.setViewportSize({ width: 375, height: 812 });
-    await expect(node(page, 'dependency')).toBeInViewport({ ratio: 1 });
-    await page.getByRole('button', { name: 'Dark theme' }).click();
-    expect(await barriers(page)).toEqual([]);
-    await line(page).getByRole('link').click();
-    await expect(page).toHaveTitle(/^Circuit breaker/);
-    await isAlive(page);
-  },
-);
+test('pointer and focus play a lab, its button breaks it, and the line leads into it @quick', async ({
+  page,
+}) => {
+  await page.goto('/#/');
+  await expect(line(page).getByRole('button', { name: 'Crash s2' })).toBeVisible();
+  expect(await barriers(page)).toEqual([]);
+  await index(page).getByRole('link', { name: 'Raft' }).focus();
+  await expect(line(page).getByRole('button', { name: 'Crash the leader' })).toBeVisible();
+  // A lab plays only while the picture is in sight.
+  await page.setViewportSize({ width: 1280, height: 1000 });
+  await index(page).getByRole('link', { name: 'Circuit breaker' }).hover();
+  await line(page).getByRole('button', { name: 'Crash dependency' }).click();
+  await expect(line(page)).toContainText('dependency crashed');
+  await expect(line(page).getByRole('link', { name: 'Open this lab' })).toBeFocused();
+  await page.setViewportSize({ width: 375, height: 812 });
+  await expect(node(page, 'dependency')).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: 'Dark theme' }).click();
+  expect(await barriers(page)).toEqual([]);
+  await line(page).getByRole('link').click();
+  await expect(page).toHaveTitle(/^Circuit breaker/);
+  await isAlive(page);
+});
 
 test('a run of the gallery is not kept, and undo still leads to the own run @slow', async ({ page }) => {
   await openLab(page, 'load-balancing');

@@ -6,7 +6,6 @@ import {
   expect,
   goTo,
   inspect,
-  MAIN,
   node,
   openAt,
   openEvents,
@@ -16,7 +15,7 @@ import {
   test,
 } from './support';
 
-test('crash a server, watch the balancer route around it, and bring it back', MAIN, async ({ page }) => {
+test('crash a server, watch the balancer route around it, and bring it back @quick', async ({ page }) => {
   await openReleased(page, 'load-balancing');
   await inspect(page, 's2');
   await action(page, 'Crash').click();
@@ -28,7 +27,7 @@ test('crash a server, watch the balancer route around it, and bring it back', MA
   await expect(node(page, 'lb')).toContainText('4 of 4');
 });
 
-test('trip the circuit breaker, see it half-open, and close it', MAIN, async ({ page }) => {
+test('trip the circuit breaker, see it half-open, and close it @quick', async ({ page }) => {
   await openAt(page, 'circuit-breaker', 2);
   await setSpeed(page, '5×');
   await inspect(page, 'dependency');
@@ -41,7 +40,7 @@ test('trip the circuit breaker, see it half-open, and close it', MAIN, async ({ 
   await expect(page.getByText(/open → half-open/).first()).toBeVisible();
 });
 
-test('flush the cache and watch the hit ratio come back', MAIN, async ({ page }) => {
+test('flush the cache and watch the hit ratio come back @quick', async ({ page }) => {
   await openAt(page, 'cache-patterns', 21);
   await inspect(page, 'cache');
   const ratio = page.getByRole('region', { name: 'Inspect', exact: true }).getByText(/%\shits$/);
@@ -54,7 +53,7 @@ test('flush the cache and watch the hit ratio come back', MAIN, async ({ page })
   await expect.poll(hits).toBeGreaterThan(before - 10);
 });
 
-test('draw a partition across the canvas, and heal it by a click', MAIN, async ({ page }) => {
+test('draw a partition across the canvas, and heal it by a click @quick', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await armFault(page, 'Partition');
   const [a, b] = [await placeOf(node(page, 'lb')), await placeOf(node(page, 's1'))];

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { isLong } from '../src/kernel/testing/effort';
-import { checksLayoutOf, SAMPLE, slowTagOf } from '../src/labs/testing/sample';
+import { isInSample, isLong } from '../src/kernel/testing/effort';
+import { SAMPLE, slowTagOf } from '../src/labs/testing/sample';
 import { expectFinish } from './finish/rules';
 import {
   expectAccessible,
@@ -116,7 +116,7 @@ async function runExperimentByKeys(page: Page): Promise<void> {
 }
 
 for (const id of testedLabs) {
-  const checksLayout = checksLayoutOf(id);
+  const checksLayout = isInSample(id, SAMPLE);
 
   // The short visit stands in for the whole one where CI leaves that out.
   if (slowTagOf(id) !== '')

@@ -1,14 +1,14 @@
 /** The map, its search, the progress that the browser keeps, and the interview. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { barriers, drop, expect, labs, MAIN, openLab, openLabs, test } from './support';
+import { barriers, drop, expect, labs, openLab, openLabs, test } from './support';
 
 const map = (page: Page) => page.getByRole('navigation', { name: 'All labs' });
 const lab = (page: Page, id: string) => map(page).locator(`li a[href="#/${id}"]`);
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const told = (page: Page, words: string) => page.getByRole('status').filter({ hasText: words });
 
-test('a search dims the map, opens a folded route, and Enter opens the best lab', MAIN, async ({ page }) => {
+test('a search dims the map, opens a folded route, and Enter opens the best lab @quick', async ({ page }) => {
   await page.goto('/#/');
   const field = page.getByRole('searchbox');
   await expect(lab(page, 'zab')).toBeHidden();

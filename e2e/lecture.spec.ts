@@ -1,6 +1,5 @@
 /** One tab lasts through a lecture: it plays, breaks and changes labs 200 times, and what it holds levels off. */
 import type { Page } from '@playwright/test';
-import { isLong } from '../src/kernel/testing/effort';
 import { SAMPLE } from '../src/labs/testing/sample';
 import { armFault, TARGETS } from './fault-tools';
 import { memoryUse, type MemoryUse } from './memory-use';
@@ -86,8 +85,8 @@ function excess(from: MemoryUse, to: MemoryUse, allowed: MemoryUse): string[] {
     .map((key) => `${key} grew from ${from[key]} to ${to[key]}`);
 }
 
-if (isLong && LABS.length > 0)
-  test('heap, DOM nodes, listeners and workers level off during a lecture', async ({ page }) => {
+if (LABS.length > 0)
+  test('heap, DOM nodes, listeners and workers level off during a lecture @long', async ({ page }) => {
     test.setTimeout(2 * 3_600_000);
     page.setDefaultTimeout(60_000);
     await page.setViewportSize({ width: 1440, height: 790 });

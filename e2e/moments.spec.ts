@@ -11,7 +11,6 @@ import {
   expect,
   fact,
   isAlive,
-  MAIN,
   momentLink,
   node,
   openAt,
@@ -48,30 +47,29 @@ test('released links open the run they were made of, in the built page too', asy
   }
 });
 
-test(
-  'a link opens the same moment elsewhere, paused, with the same hash and the same branches',
-  MAIN,
-  async ({ page, browser }) => {
-    await changedPast(page);
-    const link = await workbench(page).copyLink();
-    expect(link.length).toBeLessThan(600);
-    const made = await fact(page, 'trace hash');
-    const elsewhere = await browser.newContext();
-    const other = await elsewhere.newPage();
-    await other.goto(link);
-    const line = other.getByRole('status').filter({ hasText: 'Play from here' });
-    await expect(line).toContainText('Load balancing at 1.000 s, seed 7, 2 faults or changes, 2 branches');
-    await expect(line).not.toContainText('another version');
-    await clock(other).toBe(1);
-    await expect(node(other, 's3')).toContainText('crashed');
-    await expect(clip(other, 'Crash s3')).toBeAttached();
-    expect(await fact(other, 'trace hash')).toBe(made);
-    await other.getByRole('button', { name: 'Play from here' }).click();
-    await clock(other).toBeGreaterThan(1);
-    await expect(line).toBeHidden();
-    await elsewhere.close();
-  },
-);
+test('a link opens the same moment elsewhere, paused, with the same hash and the same branches @quick', async ({
+  page,
+  browser,
+}) => {
+  await changedPast(page);
+  const link = await workbench(page).copyLink();
+  expect(link.length).toBeLessThan(600);
+  const made = await fact(page, 'trace hash');
+  const elsewhere = await browser.newContext();
+  const other = await elsewhere.newPage();
+  await other.goto(link);
+  const line = other.getByRole('status').filter({ hasText: 'Play from here' });
+  await expect(line).toContainText('Load balancing at 1.000 s, seed 7, 2 faults or changes, 2 branches');
+  await expect(line).not.toContainText('another version');
+  await clock(other).toBe(1);
+  await expect(node(other, 's3')).toContainText('crashed');
+  await expect(clip(other, 'Crash s3')).toBeAttached();
+  expect(await fact(other, 'trace hash')).toBe(made);
+  await other.getByRole('button', { name: 'Play from here' }).click();
+  await clock(other).toBeGreaterThan(1);
+  await expect(line).toBeHidden();
+  await elsewhere.close();
+});
 
 test('a link whose hash does not fit opens all the same, and says so', async ({ page }) => {
   const said = { e: 99, r: '00', b: [[[], 900_000]], t: [800_000, 9e9], h: '0123456789abcdef' };

@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 import { isLong } from '../src/kernel/testing/effort';
 import { spoiltWords } from './spoilt-words';
 import { command, expect, openAt, openLab, openTool, test, workbench } from './support';
-import { takesAll } from '../src/labs/testing/sample';
 
 const WINDOWS = [
   { width: 1280, height: 720 },
@@ -176,7 +175,7 @@ for (const [id, faults] of Object.entries(FAULTS).slice(0, isLong ? undefined : 
     await openAt(page, id, 9, ...faults);
     await expect(narration(page).getByRole('button', { name: /^Heal/ })).toBeVisible();
     await padNarration(page);
-    for (const [index, first] of PANELS.slice(0, takesAll ? -1 : 2).entries()) {
+    for (const [index, first] of PANELS.slice(0, isLong ? -1 : 2).entries()) {
       await first.open(page);
       for (const second of PANELS.slice(index + 1).filter(({ isView }) => !(isView && first.isView))) {
         await second.open(page);

@@ -7,7 +7,6 @@ import {
   expect,
   fact,
   goTo,
-  MAIN,
   node,
   openAt,
   openEvents,
@@ -30,7 +29,7 @@ async function leaders(page: Page): Promise<{ id: string; term: string }[]> {
   );
 }
 
-test('an election, event by event, forwards and back to equal states', MAIN, async ({ page }) => {
+test('an election, event by event, forwards and back to equal states @quick', async ({ page }) => {
   await openAt(page, 'raft', 0.3);
   const first = await events(page);
   const hashes = [await fact(page, 'trace hash')];

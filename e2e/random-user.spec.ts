@@ -1,12 +1,12 @@
 /** A seeded random user plays in the labs, and the screen stays legible and true. */
-import { isLong } from '../src/kernel/testing/effort';
+import { isInSample, isLong } from '../src/kernel/testing/effort';
 import { watchScreen } from './random-user/checks';
 import { play } from './random-user/moves';
 import { settle } from './random-user/screen';
 import { User } from './random-user/user';
 import { notePaintedWords } from './stage-flaws';
 import { chart, expect, node, openAt, test, testedLabs, workbench } from './support';
-import { slowTagOf, takesAll } from '../src/labs/testing/sample';
+import { slowTagOf } from '../src/labs/testing/sample';
 
 const SEED = Number(process.env.FAULTLINE_SEED ?? 1);
 const ROUNDS = isLong ? 3 : 1;
@@ -27,7 +27,7 @@ const DOZEN = [
 ];
 const IN_CI = ['load-balancing', 'raft'];
 
-for (const id of testedLabs.filter((one) => takesAll || DOZEN.includes(one))) {
+for (const id of testedLabs.filter((one) => isInSample(one, DOZEN))) {
   test(`a random user finds no flaw in ${id}${slowTagOf(id, IN_CI)}`, async ({ page }) => {
     test.slow(isLong);
     // A click that finds nothing then fails in time to report the actions before it.

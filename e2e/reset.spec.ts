@@ -7,7 +7,6 @@ import {
   expect,
   goTo,
   labOf,
-  MAIN,
   node,
   openAt,
   openLab,
@@ -52,33 +51,31 @@ async function expectUndoAndReloadToRestore(page: Page): Promise<void> {
   );
 }
 
-test(
-  'a run survives Reset with Undo, a reload and Back, and a new visit starts afresh',
-  MAIN,
-  async ({ page }) => {
-    await openAt(page, 'load-balancing', 2);
-    await command(page, 'crash s2');
-    await expect(node(page, 's2')).toContainText('crash');
-    await expectUndoAndReloadToRestore(page);
-    const first = await pausedRun(page);
-    await openAt(page, 'load-balancing', 3);
-    await command(page, 'crash s3');
-    await expect(node(page, 's3')).toContainText('crash');
-    const second = await pausedRun(page);
-    await page.goBack();
-    await expectRun(page, first);
-    await page.goForward();
-    await expectRun(page, second);
-    await openAt(page, 'retries', 1);
-    await openLab(page, 'load-balancing');
-    await expect(button(page, 'Pause')).toBeVisible();
-    await expect(clip(page, 'Crash')).toBeHidden();
-    await page.goBack();
-    await clock(page).toBe(1);
-    await page.goBack();
-    await expectRun(page, second);
-  },
-);
+test('a run survives Reset with Undo, a reload and Back, and a new visit starts afresh @quick', async ({
+  page,
+}) => {
+  await openAt(page, 'load-balancing', 2);
+  await command(page, 'crash s2');
+  await expect(node(page, 's2')).toContainText('crash');
+  await expectUndoAndReloadToRestore(page);
+  const first = await pausedRun(page);
+  await openAt(page, 'load-balancing', 3);
+  await command(page, 'crash s3');
+  await expect(node(page, 's3')).toContainText('crash');
+  const second = await pausedRun(page);
+  await page.goBack();
+  await expectRun(page, first);
+  await page.goForward();
+  await expectRun(page, second);
+  await openAt(page, 'retries', 1);
+  await openLab(page, 'load-balancing');
+  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(clip(page, 'Crash')).toBeHidden();
+  await page.goBack();
+  await clock(page).toBe(1);
+  await page.goBack();
+  await expectRun(page, second);
+});
 
 for (const id of testedLabs) {
   test(`${id}: a lesson step is restored, and Reset gives the opening run @slow`, async ({ page }) => {

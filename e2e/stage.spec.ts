@@ -7,7 +7,8 @@ import { guide as raft } from '../src/labs/raft/talk';
 import { guide as retries } from '../src/labs/retries/talk';
 import type { Guide, Stop } from '../src/scenario/formats/guides/guide';
 import type { Lab } from '../src/scenario/lab/types';
-import { checksLayoutOf, slowTagOf } from '../src/labs/testing/sample';
+import { isInSample } from '../src/kernel/testing/effort';
+import { SAMPLE, slowTagOf } from '../src/labs/testing/sample';
 import { flawsOf, notePaintedWords, type Wanted } from './stage-flaws';
 import { barriers, expect, guideOf, labOf, node, openAt, openLab, press, test, testedLabs } from './support';
 
@@ -78,7 +79,7 @@ function visitsOf(guide: Guide | null): Visit[] {
   }));
 }
 
-for (const id of testedLabs.filter(checksLayoutOf)) {
+for (const id of testedLabs.filter((one) => isInSample(one, SAMPLE))) {
   test(`${id}: PageDown reaches every stop, and each shows what it names, whole and in 18 px${slowTagOf(id, ['raft', 'retries'])}`, async ({
     page,
   }) => {

@@ -39,9 +39,6 @@ export async function guideOf(id: string, file: string): Promise<Guide | null> {
 export { test } from './strict-page';
 export { expect, workbench };
 
-/** Marks a main journey: `npm test` has these, and `npm run test:full` all others. */
-export const MAIN = { tag: '@main' };
-
 /** Opens a lab and waits until its system is alive. */
 export async function openLab(page: Page, id: string): Promise<void> {
   await page.goto(`/#/${id}`);

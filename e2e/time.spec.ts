@@ -9,7 +9,6 @@ import {
   expect,
   fact,
   goTo,
-  MAIN,
   node,
   openAt,
   openLabs,
@@ -40,53 +39,51 @@ function clipButton(page: Page, words: string): Locator {
   return workbench(page).timeline.getByRole('button', { name: words });
 }
 
-test(
-  'act in the past, keep both branches, switch, rename, compare, delete, and undo',
-  MAIN,
-  async ({ page }) => {
-    await runWithCrash(page);
-    await goTo(page, 3);
-    await command(page, 'crash s4');
-    await expect(page.getByText('The previous future is kept as a branch')).toBeVisible();
-    await page.getByRole('button', { name: 'Return to it' }).click();
-    await clock(page).toBe(8);
-    await expect(node(page, 's4')).not.toContainText('crashed');
+test('act in the past, keep both branches, switch, rename, compare, delete, and undo @quick', async ({
+  page,
+}) => {
+  await runWithCrash(page);
+  await goTo(page, 3);
+  await command(page, 'crash s4');
+  await expect(page.getByText('The previous future is kept as a branch')).toBeVisible();
+  await page.getByRole('button', { name: 'Return to it' }).click();
+  await clock(page).toBe(8);
+  await expect(node(page, 's4')).not.toContainText('crashed');
 
-    const branches = page.getByRole('dialog', { name: 'Branches' });
-    await timeTool(page, 'Branches: 2');
-    const other = branches.getByRole('button', { name: /^after Crash s4/ });
-    await other.click();
-    await expect(other).toHaveAttribute('aria-current', 'true');
-    await page.keyboard.press('Escape');
-    await goTo(page, 6);
-    await timeTool(page, 'Branches: 2');
-    await branches.getByRole('button', { name: 'Compare with main' }).click();
-    await expect(branches.getByText(/They differ from .* in “after Crash s4” you: Crash s4/)).toBeVisible();
-    await expect(branches.getByText(/The first consequence, at/)).toBeVisible();
-    await expect(chart(page, 'lesson')).toContainText('main');
+  const branches = page.getByRole('dialog', { name: 'Branches' });
+  await timeTool(page, 'Branches: 2');
+  const other = branches.getByRole('button', { name: /^after Crash s4/ });
+  await other.click();
+  await expect(other).toHaveAttribute('aria-current', 'true');
+  await page.keyboard.press('Escape');
+  await goTo(page, 6);
+  await timeTool(page, 'Branches: 2');
+  await branches.getByRole('button', { name: 'Compare with main' }).click();
+  await expect(branches.getByText(/They differ from .* in “after Crash s4” you: Crash s4/)).toBeVisible();
+  await expect(branches.getByText(/The first consequence, at/)).toBeVisible();
+  await expect(chart(page, 'lesson')).toContainText('main');
 
-    await branches.getByRole('button', { name: 'Rename after Crash s4' }).click();
-    await page.getByLabel('Name of the branch').fill('two servers down');
-    await page.keyboard.press('Enter');
-    await branches.getByRole('button', { name: /^main/ }).click();
-    await clock(page).toBe(8);
-    await expect(node(page, 's4')).not.toContainText('crashed');
-    await branches.getByRole('button', { name: /^two servers down/ }).click();
-    await expect(node(page, 's4')).toContainText('crashed');
+  await branches.getByRole('button', { name: 'Rename after Crash s4' }).click();
+  await page.getByLabel('Name of the branch').fill('two servers down');
+  await page.keyboard.press('Enter');
+  await branches.getByRole('button', { name: /^main/ }).click();
+  await clock(page).toBe(8);
+  await expect(node(page, 's4')).not.toContainText('crashed');
+  await branches.getByRole('button', { name: /^two servers down/ }).click();
+  await expect(node(page, 's4')).toContainText('crashed');
 
-    await branches.getByRole('button', { name: 'Delete two servers down' }).click();
-    await expect(branches.getByRole('button', { name: /^two servers down/ })).toBeHidden();
-    await expect(branches.getByRole('button', { name: 'Delete main' })).toHaveAttribute(
-      'aria-disabled',
-      'true',
-    );
-    await page.keyboard.press('Escape');
-    await press(page, 'ControlOrMeta+z');
-    await expect(page.getByText('Undone: delete branch two servers down.')).toBeVisible();
-    await expect(clipButton(page, 'Switch to branch main')).toBeVisible();
-    await expect(node(page, 's4')).toContainText('crashed');
-  },
-);
+  await branches.getByRole('button', { name: 'Delete two servers down' }).click();
+  await expect(branches.getByRole('button', { name: /^two servers down/ })).toBeHidden();
+  await expect(branches.getByRole('button', { name: 'Delete main' })).toHaveAttribute(
+    'aria-disabled',
+    'true',
+  );
+  await page.keyboard.press('Escape');
+  await press(page, 'ControlOrMeta+z');
+  await expect(page.getByText('Undone: delete branch two servers down.')).toBeVisible();
+  await expect(clipButton(page, 'Switch to branch main')).toBeVisible();
+  await expect(node(page, 's4')).toContainText('crashed');
+});
 
 test('undo leads back to a lab that was left, and redo to the one after it @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);

@@ -9,7 +9,6 @@ import {
   expect,
   goTo,
   isAlive,
-  MAIN,
   node,
   openLab,
   setSpeed,
@@ -69,7 +68,7 @@ function repeatUntil(action: Action, words: string, seen: string[] = []): Action
   };
 }
 
-test('explore a pattern and its variants', MAIN, ({ page }) =>
+test('explore a pattern and its variants @quick', ({ page }) =>
   follow(page, 'explore-a-pattern.md', async (step) => {
     const { narration } = workbench(page);
     const impact = chart(page, 'lesson').locator("[data-numbers] p:not([data-ink='ink2']) b");
@@ -123,10 +122,9 @@ test('explore a pattern and its variants', MAIN, ({ page }) =>
     await expect(page.getByRole('table').getByText('best').filter({ visible: true }).first()).toBeVisible();
     await page.goto(link);
     await expect(sentence(page)).toHaveText(fixed);
-  }),
-);
+  }));
 
-test('step through a Raft election', MAIN, ({ page }) =>
+test('step through a Raft election @quick', ({ page }) =>
   follow(page, 'raft-election.md', async (step) => {
     await step(1, click);
     await step(2, click);
@@ -151,8 +149,7 @@ test('step through a Raft election', MAIN, ({ page }) =>
     expect(seen).toContain('s1 rejects s2: it has voted for s3 in term 2.');
     expect(seen).toContain('s3 gets a yes from s1, and has 2 of the 3 votes it needs.');
     expect(await barriers(page)).toEqual([]);
-  }),
-);
+  }));
 
 test('give a talk', ({ page }) =>
   follow(page, 'give-a-talk.md', async (step) => {

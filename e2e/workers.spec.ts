@@ -1,9 +1,8 @@
 /** WebKit runs the entry of a worker again when another file imports it. So no file of the build may do that. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { MAIN } from './support';
 
-test('no file imports the entry of a worker', MAIN, () => {
+test('no file imports the entry of a worker @quick', () => {
   const scripts = readdirSync('dist/assets')
     .filter((name) => name.endsWith('.js'))
     .map((name) => ({ name, code: readFileSync(`dist/assets/${name}`, 'utf8') }));

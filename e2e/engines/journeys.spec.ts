@@ -3,16 +3,12 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { isLong } from '../../src/kernel/testing/effort';
 import { pageServer } from '../../src/cli/serve';
 import { lesson as breakerLesson } from '../../src/labs/circuit-breaker/lesson';
 import { guide as outage } from '../../src/labs/outages/slack-2022/guide';
 import { runOfOwnCode } from '../own-run';
 import { expect, momentLink, sim } from '../support';
 import { test, type Tab } from './tab';
-
-/** A journey that only the long tests make. */
-const longTest = isLong ? test : test.skip.bind(test);
 
 async function portOf(server: Server): Promise<number> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -25,7 +21,7 @@ async function isTrue(tab: Tab): Promise<void> {
   expect(JSON.parse(sim('run', await tab.link(), '--json'))).toMatchObject({ traceHash: hash, events });
 }
 
-longTest('a lab plays its three steps', async ({ tab }) => {
+test('a lab plays its three steps @long', async ({ tab }) => {
   await tab.open('/#/retries');
   await tab.isAlive();
   for (const [button, outcome] of [
@@ -39,7 +35,7 @@ longTest('a lab plays its three steps', async ({ tab }) => {
   await isTrue(tab);
 });
 
-longTest('a variant opens at its address, and is compared with the others', async ({ tab }) => {
+test('a variant opens at its address, and is compared with the others @long', async ({ tab }) => {
   await tab.open('/#/rate-limiting/variant/leaky-bucket');
   await tab.isAlive();
   await tab.click('Let the bot flood');
@@ -53,7 +49,7 @@ longTest('a variant opens at its address, and is compared with the others', asyn
   await isTrue(tab);
 });
 
-longTest('a heading opens its curve', async ({ tab }) => {
+test('a heading opens its curve @long', async ({ tab }) => {
   await tab.open('/#/retries/compare');
   await tab.shows('Mean and range of 5 seeds');
   await tab.click(/^Overload/);
@@ -61,7 +57,7 @@ longTest('a heading opens its curve', async ({ tab }) => {
   await tab.shows('the answer changes');
 });
 
-longTest('a matrix waits for a guess, and is revealed on a slide', async ({ tab }) => {
+test('a matrix waits for a guess, and is revealed on a slide @long', async ({ tab }) => {
   await tab.open('/#/replication/compare');
   await tab.shows('Mean and range of 5 seeds');
   await tab.click('Guess first');
@@ -76,7 +72,7 @@ longTest('a matrix waits for a guess, and is revealed on a slide', async ({ tab 
   await tab.shows(/^Asynchronous[^?]*best/m);
 });
 
-longTest('an outage plays on from its calm', async ({ tab }) => {
+test('an outage plays on from its calm @long', async ({ tab }) => {
   const [baseline, trigger] = outage.stops;
   await tab.open('/#/outages/slack-2022');
   await tab.shows(baseline.caption);
@@ -85,7 +81,7 @@ longTest('an outage plays on from its calm', async ({ tab }) => {
   await tab.standsAt({ us: trigger.atSec * 1e6 });
 });
 
-longTest('a story shows its first picture, and leads to that moment', async ({ tab }) => {
+test('a story shows its first picture, and leads to that moment @long', async ({ tab }) => {
   await tab.open('/circuit-breaker/story/');
   const isDrawn = (): boolean => (document.querySelector('img')?.naturalWidth ?? 0) > 0;
   await expect.poll(() => tab.driver.evaluate(isDrawn, null)).toBe(true);
@@ -157,7 +153,7 @@ test('a link from Chromium opens with the same hash and sentence', async ({ tab,
   await expect.poll(() => tab.says()).toBe(await inChromium.says());
 });
 
-longTest('a drawn system runs, and gets the report of the command line', async ({ tab }, info) => {
+test('a drawn system runs, and gets the report of the command line @long', async ({ tab }, info) => {
   const system = {
     version: 1,
     nodes: [

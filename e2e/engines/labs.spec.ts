@@ -1,10 +1,9 @@
-/** Every lab plays its first step in Firefox and WebKit, and its link gives Chromium the same run. For the long tests. */
-import { isLong } from '../../src/kernel/testing/effort';
+/** Every lab plays its first step in Firefox and WebKit, and its link gives Chromium the same run. */
 import { expect, testedLabs } from '../support';
 import { test } from './tab';
 
-for (const id of isLong ? testedLabs : []) {
-  test(`${id} plays its first step, with the hash of Chromium`, async ({ tab, inChromium }) => {
+for (const id of testedLabs) {
+  test(`${id} plays its first step, with the hash of Chromium @long`, async ({ tab, inChromium }) => {
     await tab.open(`/#/${id}`);
     await tab.isAlive();
     const baseline = await tab.says();

@@ -1,9 +1,10 @@
+// @slow
 /**
  * A setting does something, or a warning says why not. The settings come from the specs, so new ones are tried too.
- * @module-tag slow
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { conditionsOf, type ParamValue } from '../kernel/shared/params';
 import { runSystem } from '../labs/testing/own-system';
 import { inputsOf } from '../labs/testing/runs';
@@ -21,8 +22,7 @@ import { draw, SHOP, spreadStore } from './testing/draw';
 import { differs, ordealsOf } from './testing/ordeals';
 import { drawings, pick } from './testing/random';
 
-const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
-const numRuns = IS_LONG ? 2000 : 100;
+const numRuns = isLong ? 2000 : 100;
 /** A setting must matter in one of so many drawings. */
 const TRIES = 6;
 
@@ -217,7 +217,7 @@ describe.each([...new Set(PALETTE.map(({ kind }) => kind))])('a %s', { timeout: 
   // CI takes the settings that a card offers first.
   const main = PALETTE.filter((part) => part.kind === kind).flatMap((part) => part.main);
 
-  it.each(Object.keys(params).filter((param) => IS_LONG || main.includes(param)))(
+  it.each(Object.keys(params).filter((param) => isLong || main.includes(param)))(
     'changes a run with %s, or says why not',
     (param) => {
       expect(places.length).toBeGreaterThan(0);
@@ -227,12 +227,9 @@ describe.each([...new Set(PALETTE.map(({ kind }) => kind))])('a %s', { timeout: 
     },
   );
 
-  it.each(IS_LONG ? Object.keys(actions) : [])(
-    'changes a run with the action %s, or refuses it',
-    (action) => {
-      expect(placesOf(kind).some((place) => works(place, action) || isRefused(place, action))).toBe(true);
-    },
-  );
+  it.each(isLong ? Object.keys(actions) : [])('changes a run with the action %s, or refuses it', (action) => {
+    expect(placesOf(kind).some((place) => works(place, action) || isRefused(place, action))).toBe(true);
+  });
 });
 
 it('a setting that is said to have no effect changes no figure', () => {

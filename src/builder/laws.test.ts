@@ -1,6 +1,7 @@
 /** Two laws of drawn systems, on random drawings: they start healthy, and a spare takes over. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { runSystem } from '../labs/testing/own-system';
 import { builtIn as kinds } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
@@ -12,7 +13,7 @@ import { setCount } from './members';
 import { made } from './testing/draw';
 import { drawings, pick, sketch } from './testing/random';
 
-const numRuns = process.env.FAULTLINE_LONG ? 2000 : 30;
+const numRuns = isLong ? 2000 : 30;
 type Run = ReturnType<typeof runSystem>;
 
 function answered({ count }: Run, fromSec: number): number {

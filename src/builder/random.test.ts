@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { runSystem } from '../labs/testing/own-system';
 import { builtIn as kinds } from '../scenario/model/parts';
 import { checkScenario } from '../scenario/formats/scenarios/schema';
@@ -17,7 +18,7 @@ import { setCount, setZones } from './members';
 import type { Edit } from './settle';
 import { finished, OFFERED, pick } from './testing/random';
 
-const numRuns = process.env.FAULTLINE_LONG ? 3000 : 120;
+const numRuns = isLong ? 3000 : 120;
 const NAMES = ['api', 'api1', 'api2', 'db-witness', 'east', 's3', 'db', 'x'.repeat(30)];
 
 const number = fc.noBias(fc.nat(9999));

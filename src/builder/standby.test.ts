@@ -1,6 +1,7 @@
 /** A cache and a queue with a standby, as the builder sets them. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { runSystem } from '../labs/testing/own-system';
 import type { DatabaseState } from '../nodes/serving/database/index';
 import { builtIn as kinds } from '../scenario/model/parts';
@@ -107,7 +108,7 @@ describe('a queue with a standby', () => {
         run.count('requests.completed'),
       );
     };
-    const numRuns = process.env.FAULTLINE_LONG ? 500 : 25;
+    const numRuns = isLong ? 500 : 25;
     fc.assert(fc.property(fc.noBias(fc.array(fault, { maxLength: 6 })), holds), { numRuns, seed: 1 });
   }, 600_000);
 });
@@ -122,6 +123,6 @@ it('a standby takes over in random drawings, whoever calls it', () => {
     const [primary] = cardsOf(scenario).filter(hasStandby)[0].members;
     expect(answered(runSystem(scenario, 18, [`3s ${fault} ${primary.id}`]))).toBeGreaterThan(0.95);
   };
-  const numRuns = process.env.FAULTLINE_LONG ? 200 : 20;
+  const numRuns = isLong ? 200 : 20;
   fc.assert(fc.property(drawings, fc.constantFrom(...FAULTS), holds), { numRuns, seed: 1 });
 }, 600_000);

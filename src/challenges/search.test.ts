@@ -1,7 +1,5 @@
-/**
- * A search plays against the judge. `npm run test:long` tries more than 2,000 designs.
- * @module-tag slow
- */
+// @slow
+/** A search plays against the judge. `npm run test:long` tries more than 2,000 designs. */
 import { expect, it } from 'vitest';
 import { cardsOf } from '../scenario/cards/cards';
 import { PALETTE } from '../scenario/cards/palette';

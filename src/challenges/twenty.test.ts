@@ -1,7 +1,5 @@
-/**
- * Each challenge can be won with a margin, and only with its lesson. `npm run test:long` takes 100 seeds.
- * @module-tag slow
- */
+// @slow
+/** Each challenge can be won with a margin, and only with its lesson. `npm run test:long` takes 100 seeds. */
 import { describe, expect, it } from 'vitest';
 import { costOf } from '../builder/cost';
 import { isLong } from '../kernel/testing/effort';

@@ -1,3 +1,4 @@
+// @quick
 /** Tests the command line from outside, as users run it. */
 import { describe, expect, it, vi } from 'vitest';
 import { labEntries } from '../labs/index';
@@ -139,7 +140,7 @@ describe('run', () => {
     expect((await sim('run', other)).err).toBe('Made by another version; this run may differ.\n');
   });
 
-  it('knows the words of a choice, also when they look like numbers', { tags: 'slow' }, async () => {
+  it('knows the words of a choice, also when they look like numbers @slow', async () => {
     const run = async (...words: string[]): Promise<RunSummary> =>
       JSON.parse(
         (

@@ -1,3 +1,4 @@
+// @quick
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { compare, run, UsageError, type CompareResult } from '../library/main';

@@ -1,15 +1,13 @@
-/**
- * The examples with real libraries in `docs/examples`, as they are and with the change that their comments name.
- * @module-tag slow
- */
+// @slow
+/** The examples with real libraries in `docs/examples`, as they are and with the change that their comments name. */
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import type { SimulateResult } from '../library/types';
 import { fileOf, folder, sim, simApart } from './testing/sim';
 
 const ROOT = join(import.meta.dirname, '..', '..');
-const isLong = process.env.FAULTLINE_LONG !== undefined;
 const SEEDS = isLong ? '100' : '3';
 /** Fewer faults are shrunk sooner. */
 const FAULTS = isLong ? [] : ['--without=delay,loss,duplicate'];

@@ -156,37 +156,33 @@ describe('test', () => {
     expect((await simApart('test', 'echo', file)).out).toBe(out);
   });
 
-  it('repeats a run whose code has nearly 1 MB', { tags: 'slow' }, async () => {
+  it('repeats a run whose code has nearly 1 MB @slow', async () => {
     const file = fileOf('large.js', `${TYPO}// ${'"'.repeat(990_000)}`);
     const result = resultIn(await simApart('test', 'echo', file, '--json'));
     expect(result.link).toBeNull();
     await expectReplay(result);
   });
 
-  it(
-    'names the options that a program for Maelstrom needs, obeys them, and repeats them',
-    { tags: 'slow' },
-    async () => {
-      const file = fileOf('slow.js', SLOW_COUNTER);
-      const late = await tested('counter', file, '--workers=1');
-      expect(late.hints).toEqual([expect.stringMatching(/--wait 10s$/)]);
-      const forgetful = await tested('counter', file, '--workers=1', '--wait=10s', '--without=loss');
-      expect(forgetful).toMatchObject({ waitSec: 10, without: ['loss'] });
-      await expectReplay(forgetful);
-      const without = /--without \S+$/.exec(forgetful.hints[0])?.[0].split(' ') ?? [];
-      const { code, out } = await sim(
-        'test',
-        'counter',
-        file,
-        '--workers=1',
-        '--seeds=3',
-        '--wait=10s',
-        ...without,
-      );
-      expect(out).toMatch(/^No failure in 3 runs\. Left out: crashes.* had 10 s to converge/);
-      expect(code).toBe(0);
-    },
-  );
+  it('names the options that a program for Maelstrom needs, obeys them, and repeats them @slow', async () => {
+    const file = fileOf('slow.js', SLOW_COUNTER);
+    const late = await tested('counter', file, '--workers=1');
+    expect(late.hints).toEqual([expect.stringMatching(/--wait 10s$/)]);
+    const forgetful = await tested('counter', file, '--workers=1', '--wait=10s', '--without=loss');
+    expect(forgetful).toMatchObject({ waitSec: 10, without: ['loss'] });
+    await expectReplay(forgetful);
+    const without = /--without \S+$/.exec(forgetful.hints[0])?.[0].split(' ') ?? [];
+    const { code, out } = await sim(
+      'test',
+      'counter',
+      file,
+      '--workers=1',
+      '--seeds=3',
+      '--wait=10s',
+      ...without,
+    );
+    expect(out).toMatch(/^No failure in 3 runs\. Left out: crashes.* had 10 s to converge/);
+    expect(code).toBe(0);
+  });
 
   it('names --limits where only a limit of ours fails, and obeys it', async () => {
     const file = fileOf('strings.js', STRINGS_ONLY);
@@ -221,7 +217,7 @@ describe('test', () => {
 });
 
 describe('no verdict', () => {
-  it('is told of a run with hardly any answer, with a link to that run', { tags: 'slow' }, async () => {
+  it('is told of a run with hardly any answer, with a link to that run @slow', async () => {
     const words = ['test', 'echo', fileOf('sulks.js', SULKS), '--workers=1'];
     const [text, json] = [await sim(...words), await sim(...words, '--json')];
     const { verdict, says, seed, doubted } = resultIn(json);
@@ -232,7 +228,7 @@ describe('no verdict', () => {
     expect([again.err, JSON.parse(again.out)]).toMatchObject(['', { seed: doubted?.seed }]);
   });
 
-  it('is told of a check that gave up', { tags: 'slow' }, async () => {
+  it('is told of a check that gave up @slow', async () => {
     // The program has a fixed leader, which a crash would show.
     const options = ['--seeds=1', '--workers=1', '--without=crash'];
     const { code, out } = await sim('test', 'raft', fileOf('tangled.js', TANGLED), ...options);
@@ -241,36 +237,32 @@ describe('no verdict', () => {
   });
 });
 
-it(
-  'the watchdog ends a loop that counts few steps in every command, and a class goes on',
-  { tags: 'slow' },
-  async () => {
-    const scenario = fileOf('busy.json', JSON.stringify(scenarioOf(exercises[0], js(STUCK))));
-    const handed = [
-      ['=1+1', STUCK],
-      ['@Bob', String.raw`throw '",=2+2;=3+3\n=4+4';`],
-      ['-Eve', rightSolution('echo').source],
-    ].map(
-      async ([name, source]) =>
-        `https://example.org/#${await codeResultPath({ exercise: 'echo', program: js(source), name, atSec: 1 })}`,
-    );
-    const [table, check, ...others] = await Promise.all([
-      simApart('results', fileOf('busy.txt', (await Promise.all(handed)).join('\n')), '--csv'),
-      simApart('test', 'echo', fileOf('busy.js', STUCK), '--workers=1'),
-      simApart('run', scenario),
-      simApart('report', scenario, '--workers=1'),
-      simApart('sweep', scenario, '--json', '--workers=1'),
-      simApart('search', scenario, '--outcome=invariant:own-verdict', '--workers=2'),
-    ]);
-    expect(check).toEqual({ code: 1, out: `${KEPT_BUSY}\n\nSeed 1.\n`, err: '' });
-    for (const told of others) expect(told).toEqual({ code: 1, out: '', err: `${KEPT_BUSY}\n` });
-    expect(table.out.trim().split(/\r?\n/).slice(1).sort()).toEqual([
-      expect.stringMatching(/^"'-Eve",.*"passed: /),
-      expect.stringMatching(/^"'=1\+1",.*"not passed: Your code kept/),
-      expect.stringMatching(/^"'@Bob",.*"not passed .*"",=2\+2;'=3\+3/),
-    ]);
-  },
-);
+it('the watchdog ends a loop that counts few steps in every command, and a class goes on @slow', async () => {
+  const scenario = fileOf('busy.json', JSON.stringify(scenarioOf(exercises[0], js(STUCK))));
+  const handed = [
+    ['=1+1', STUCK],
+    ['@Bob', String.raw`throw '",=2+2;=3+3\n=4+4';`],
+    ['-Eve', rightSolution('echo').source],
+  ].map(
+    async ([name, source]) =>
+      `https://example.org/#${await codeResultPath({ exercise: 'echo', program: js(source), name, atSec: 1 })}`,
+  );
+  const [table, check, ...others] = await Promise.all([
+    simApart('results', fileOf('busy.txt', (await Promise.all(handed)).join('\n')), '--csv'),
+    simApart('test', 'echo', fileOf('busy.js', STUCK), '--workers=1'),
+    simApart('run', scenario),
+    simApart('report', scenario, '--workers=1'),
+    simApart('sweep', scenario, '--json', '--workers=1'),
+    simApart('search', scenario, '--outcome=invariant:own-verdict', '--workers=2'),
+  ]);
+  expect(check).toEqual({ code: 1, out: `${KEPT_BUSY}\n\nSeed 1.\n`, err: '' });
+  for (const told of others) expect(told).toEqual({ code: 1, out: '', err: `${KEPT_BUSY}\n` });
+  expect(table.out.trim().split(/\r?\n/).slice(1).sort()).toEqual([
+    expect.stringMatching(/^"'-Eve",.*"passed: /),
+    expect.stringMatching(/^"'=1\+1",.*"not passed: Your code kept/),
+    expect.stringMatching(/^"'@Bob",.*"not passed .*"",=2\+2;'=3\+3/),
+  ]);
+});
 
 it('exercises lists them, and prints a task and a starter', async () => {
   expect((await sim('exercises')).out.trim().split('\n')).toHaveLength(12);
@@ -278,7 +270,7 @@ it('exercises lists them, and prints a task and a starter', async () => {
   expect((await sim('exercises', 'ids', '--starter')).out).toBe(exercises[1].starter);
 });
 
-it('results checks the code of a class again', { tags: 'slow' }, async () => {
+it('results checks the code of a class again @slow', async () => {
   const link = async (name: string, program = rightSolution('ids')) =>
     `https://example.org/#${await codeResultPath({ exercise: 'ids', program, name, atSec: 1 })}`;
   const [ada, bob] = [await link('Ada'), await link('Bob', temptingSolution('ids'))];

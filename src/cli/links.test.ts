@@ -1,7 +1,5 @@
-/**
- * `--link`: whatever a command links to, `run` opens as the same run.
- * @module-tag slow
- */
+// @slow
+/** `--link`: whatever a command links to, `run` opens as the same run. */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';

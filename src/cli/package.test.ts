@@ -180,7 +180,7 @@ describe('the package', () => {
     await tryServingIn(folder);
   });
 
-  it.runIf(process.env.FAULTLINE_LONG !== undefined)('is made from a git address too', async () => {
+  it('is made from a git address too @long', async () => {
     const folder = emptyFolder();
     npm(folder, 'install', '--allow-git=root', `git+${pathToFileURL(ROOT).href}`);
     expect(tryIn(folder)).toEqual({ packages: ['faultline'], run: here() });

@@ -1,3 +1,4 @@
+// @quick
 /** The other tests run commands in a process that has loaded all kinds. A user's process loads them on demand. */
 import { expect, it } from 'vitest';
 import { part, systemOf } from '../labs/testing/own-system';

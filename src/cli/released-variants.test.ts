@@ -1,3 +1,4 @@
+// @quick
 /**
  * A released revision keeps its variants. The release step of `labs/released.test.ts` records them with their hashes.
  * After the correction of a wrong result, change the hashes in `labs/testing/released-variants.txt`.

@@ -1,3 +1,4 @@
+// @quick
 /** Tests the Markdown of a report with a CommonMark parser, and its links with the reader of the command line. */
 import fc from 'fast-check';
 import { renderToStaticMarkup } from 'react-dom/server';

@@ -1,3 +1,4 @@
+// @quick
 /** Tests the command `report` from outside. A browser test compares its numbers with those of the page. */
 import { expect, it, vi } from 'vitest';
 import { part, systemOf, team } from '../labs/testing/own-system';
@@ -25,7 +26,7 @@ it('prints the weakest part, and a command for its run', async () => {
   expect(out).toMatch(/Fix it for me.*Sensitivity to guessed values/s);
 });
 
-it('gives fixes whose scenarios run, with new kinds and in any thread', { tags: 'slow' }, async () => {
+it('gives fixes whose scenarios run, with new kinds and in any thread @slow', async () => {
   const system = systemOf(
     part('clients', 'traffic-source', { to: 'db', ratePerSec: 5 }),
     part('db', 'database', { serviceTimeMs: 20 }),

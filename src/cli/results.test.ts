@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
 import { writeGuide, type OwnGuide } from '../scenario/formats/guides/guide-file';

@@ -35,22 +35,18 @@ describe('search', () => {
     expect(invariants.find(({ id }) => id === 'no-stale-read')?.firstBrokenAtUs).toBe(atUs);
   });
 
-  it(
-    'finds the same with one worker and with three, and by the lowest of its shards',
-    { tags: 'slow' },
-    async () => {
-      const range = ['--seeds', '28..40'];
-      const alone = await search(...range, '--workers', '1');
-      expect(await search(...range, '--workers', '3')).toEqual(alone);
-      const shards = await Promise.all(
-        [1, 2, 3].map((part) => search(...range, '--workers', '2', '--shard', `${part}/3`)),
-      );
-      const seeds = shards.flatMap(({ found: { seed } }) => seed ?? []);
-      expect(Math.min(...seeds)).toBe(alone.found.seed);
-      const winner = shards.find(({ found }) => found.seed === alone.found.seed)?.found;
-      expect({ ...winner, tried: 0 }).toEqual({ ...alone.found, tried: 0 });
-    },
-  );
+  it('finds the same with one worker and with three, and by the lowest of its shards @slow', async () => {
+    const range = ['--seeds', '28..40'];
+    const alone = await search(...range, '--workers', '1');
+    expect(await search(...range, '--workers', '3')).toEqual(alone);
+    const shards = await Promise.all(
+      [1, 2, 3].map((part) => search(...range, '--workers', '2', '--shard', `${part}/3`)),
+    );
+    const seeds = shards.flatMap(({ found: { seed } }) => seed ?? []);
+    expect(Math.min(...seeds)).toBe(alone.found.seed);
+    const winner = shards.find(({ found }) => found.seed === alone.found.seed)?.found;
+    expect({ ...winner, tried: 0 }).toEqual({ ...alone.found, tried: 0 });
+  });
 
   it('says when there is nothing to be found, with exit code 1', async () => {
     const none = ['--seeds', '1..6', '--faults', '0', '--until', '1s', '--workers', '2'];

@@ -1,3 +1,4 @@
+// @quick
 /** The local server, on a folder whose files come and go. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';

@@ -1,7 +1,5 @@
-/**
- * Does all that the skill says.
- * @module-tag slow
- */
+// @slow
+/** Does all that the skill says. */
 import { existsSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { PALETTE } from '../scenario/cards/palette';

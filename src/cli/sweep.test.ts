@@ -62,7 +62,7 @@ describe('sweep --json', () => {
     expect(await sweep('--json')).toEqual(whole);
   });
 
-  it('says once which input could do nothing', { tags: 'slow' }, async () => {
+  it('says once which input could do nothing @slow', async () => {
     const { code, err } = await sim(
       'sweep',
       'load-balancing',
@@ -97,7 +97,7 @@ describe('merge', async () => {
     }
   });
 
-  it('takes shards without a run, and lines ended by a carriage return', { tags: 'slow' }, async () => {
+  it('takes shards without a run, and lines ended by a carriage return @slow', async () => {
     const few = [
       'sweep',
       'load-balancing',
@@ -129,7 +129,7 @@ describe('merge', async () => {
     expect(await sim('merge', ...saved)).toEqual(whole);
   });
 
-  it('says in a sentence what is missing, twice there, foreign or broken', { tags: 'slow' }, async () => {
+  it('says in a sentence what is missing, twice there, foreign or broken @slow', async () => {
     const foreign = fileOf(
       'foreign.jsonl',
       (await sweep('--json', '--shard', '2/3', '--set', 'lb.probes=false')).out,
@@ -184,7 +184,7 @@ describe('sweep in words', async () => {
     expect(lines[7]).toContain(` ${Number(mean.toPrecision(4))} ±${Number(margin.toPrecision(2))} `);
   });
 
-  it('needs no knob to vary: then it runs the lab as it is with each seed', { tags: 'slow' }, async () => {
+  it('needs no knob to vary: then it runs the lab as it is with each seed @slow', async () => {
     const plain = ['sweep', 'load-balancing', '--seeds', '3..4', '--until', '2s'];
     const lines = (await sim(...plain, '--json')).out.trim().split('\n');
     const made = lines.map((line) => JSON.parse(line) as RunSummary);
@@ -213,7 +213,7 @@ describe('sweep in words', async () => {
     expect(bare.out.trimEnd().split('\n')[4]).toMatch(/^4( +unknown){2} +0 +\d+ +0$/);
   });
 
-  it('shows the signals of a scenario from a file', { tags: 'slow' }, async () => {
+  it('shows the signals of a scenario from a file @slow', async () => {
     const mine = fileOf('mine.json', JSON.stringify(lab.scenario));
     const { out } = await sim(
       'sweep',

@@ -1,3 +1,4 @@
+// @quick
 /** Commands as people type them: values are read, and what has no effect is said. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
@@ -12,7 +13,7 @@ const RUN = ['run', 'load-balancing', '--until', '1s'];
 const each = (option: string, ...values: string[]): string[] => values.flatMap((value) => [option, value]);
 
 describe('values', () => {
-  it('give the same run, however they are typed', { tags: 'slow' }, async () => {
+  it('give the same run, however they are typed @slow', async () => {
     const typed = await sim(
       ...['run', 'load-balancing', '--json', '--until', '1sec500MS'],
       ...each('--set', 'servers.failureRatio=50%', 'lb.strategy=POWER-OF-TWO', 'links.latencyMs=10ms'),

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { COMMANDS, optionNames } from './commands';
 import { sim } from './testing/sim';

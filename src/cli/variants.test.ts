@@ -1,3 +1,4 @@
+// @quick
 /** `--variant` and the library's option run the system of a variant's address. */
 import { expect, it } from 'vitest';
 import { labsWithVariants } from '../labs/testing/variants';

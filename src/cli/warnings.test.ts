@@ -1,3 +1,4 @@
+// @quick
 /** What the builder warns of reaches the command line. */
 import { expect, it } from 'vitest';
 import { draw, SHOP, tuned } from '../builder/testing/draw';

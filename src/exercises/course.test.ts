@@ -1,15 +1,12 @@
-/**
- * The exercises, with their right and tempting solutions.
- * @module-tag slow
- */
+// @slow
+/** The exercises, with their right and tempting solutions. */
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { exercises, starterOf } from './shared/list';
 import { checked, exerciseNamed, firstFailure, runnerFor } from './testing/checks';
 import { js, rightSolution, temptingSolution } from './testing/solutions';
 import type { ExerciseId } from './shared/titles';
-
-const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
 
 /** The sentence, and behind it that of the cause. */
 const TOLD: Record<ExerciseId, RegExp> = {
@@ -32,7 +29,7 @@ const TOLD: Record<ExerciseId, RegExp> = {
 
 describe.each(exercises)(
   '$id',
-  { timeout: IS_LONG ? 3_600_000 : 120_000 },
+  { timeout: isLong ? 3_600_000 : 120_000 },
   ({ id, task, lab, starter, seeds }) => {
     it('has a short task and a lab', () => {
       expect(task.split(/\s+/).length).toBeLessThanOrEqual(120);
@@ -45,7 +42,7 @@ describe.each(exercises)(
     });
 
     it('passes the right solution', async () => {
-      const { says } = await checked(id, rightSolution(id), { seeds: IS_LONG ? 10 * seeds : seeds / 5 });
+      const { says } = await checked(id, rightSolution(id), { seeds: isLong ? 10 * seeds : seeds / 5 });
       expect(says).toMatch(/^No failure in [\d,]+ runs\./);
     });
 

@@ -42,17 +42,13 @@ describe.each(Object.entries(STORES_LOG))(
   (how, raft) => {
     // The restarted node's log ends in the old term again, so it votes for a node that lacks a committed entry.
     // That vote is right for the log that it has, so the cause must not blame it.
-    it(
-      'fails if it cuts the log only in memory',
-      { tags: how.includes('length') ? [] : ['slow'] },
-      async () => {
-        const failure = await replayedFailure('raft', raft(false), OVERWRITE_SEEDS);
-        expect(failure?.cause?.says).toContain('crashed at');
-        expect(failure?.cause?.says).not.toContain('voted for');
-      },
-    );
+    it(`fails if it cuts the log only in memory${how.includes('length') ? '' : ' @slow'}`, async () => {
+      const failure = await replayedFailure('raft', raft(false), OVERWRITE_SEEDS);
+      expect(failure?.cause?.says).toContain('crashed at');
+      expect(failure?.cause?.says).not.toContain('voted for');
+    });
 
-    it('passes if it cuts the stored log too', { tags: 'slow' }, async () => {
+    it('passes if it cuts the stored log too @slow', async () => {
       expect(await replayedFailure('raft', raft(true), OVERWRITE_SEEDS)).toBeNull();
     });
   },

@@ -1,7 +1,5 @@
-/**
- * The shared rate limit and the payment: other right solutions pass, and the usual mistakes fail.
- * @module-tag slow
- */
+// @slow
+/** The shared rate limit and the payment: other right solutions pass, and the usual mistakes fail. */
 import { expect, it } from 'vitest';
 import { checked, firstFailure } from './testing/checks';
 import { js, rightSolution } from './testing/solutions';

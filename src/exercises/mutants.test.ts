@@ -1,6 +1,7 @@
 /** Every small change of a right solution fails its check, or `survivors.json` says why not. CI runs a seeded sample. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { murmur3 } from '../kernel/shared/hash';
 import { exercises } from './shared/list';
 import { verdictOf } from './testing/checks';
@@ -10,7 +11,6 @@ import { js, rightSolution } from './testing/solutions';
 /** The reason why a mutant is harmless. */
 type Survivor = { harmless: string };
 
-const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
 const SAMPLE = 2;
 const SURVIVORS = JSON.parse(readFileSync('src/exercises/testing/survivors.json', 'utf8')) as Partial<
   Record<string, Record<string, Survivor>>
@@ -25,12 +25,12 @@ describe.each(exercises)('a mutant of $id', { timeout: 600_000 }, ({ id: exercis
     expect(Object.values(listed).filter(({ harmless }) => !harmless)).toEqual([]);
   });
 
-  for (const { id, source } of all.filter((one) => !(one.id in listed)).slice(0, IS_LONG ? Infinity : SAMPLE))
+  for (const { id, source } of all.filter((one) => !(one.id in listed)).slice(0, isLong ? Infinity : SAMPLE))
     it(`does not pass: ${id}`, async () => {
       expect(['failed', 'unsure']).toContain(await verdictOf(exercise, js(source)));
     });
 
-  for (const { id, source } of all.filter((one) => IS_LONG && one.id in listed))
+  for (const { id, source } of all.filter((one) => isLong && one.id in listed))
     it(`is harmless, and passes: ${id}`, async () => {
       expect(await verdictOf(exercise, js(source))).toBe('passed');
     });

@@ -1,8 +1,7 @@
-/**
- * The faults of each exercise reach its lesson, and the search needs no help from the code.
- * @module-tag slow
- */
+// @slow
+/** The faults of each exercise reach its lesson, and the search needs no help from the code. */
 import { expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { Simulation } from '../kernel/simulation';
 import { ClusterObserver } from '../run/search/cluster-observer';
 import { buildModel } from '../scenario/model/build';
@@ -13,10 +12,9 @@ import { checked, exerciseNamed, firstFailure, runnerFor } from './testing/check
 import { UNUSUAL, withoutHelp, WRONG } from './testing/others';
 import { js, rightSolution } from './testing/solutions';
 
-const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
-const timeout = IS_LONG ? 600_000 : 120_000;
+const timeout = isLong ? 600_000 : 120_000;
 
-it.each(WRONG.filter(([id]) => IS_LONG || id !== 'raft'))(
+it.each(WRONG.filter(([id]) => isLong || id !== 'raft'))(
   'fails %s that %s',
   { timeout },
   async (id, _does, source) => {
@@ -27,7 +25,7 @@ it.each(WRONG.filter(([id]) => IS_LONG || id !== 'raft'))(
 );
 
 it.each(UNUSUAL)('passes %s that %s', { timeout }, async (id, _does, source) => {
-  const seeds = IS_LONG ? 3 * exerciseNamed(id).seeds : 6;
+  const seeds = isLong ? 3 * exerciseNamed(id).seeds : 6;
   expect((await checked(id, js(source), { seeds })).verdict).toBe('passed');
 });
 

@@ -1,19 +1,18 @@
 /** The search finds subtle bugs of Raft. `npm run test:long` prints a row for each. */
 import { expect, it } from 'vitest';
-import { isLong } from '../kernel/testing/effort';
 import { checked, firstFailure } from './testing/checks';
 import { PLANTED, raftWith, type PlantedBug } from './testing/planted';
 
 const bugs = Object.keys(PLANTED) as PlantedBug[];
 
-it.runIf(isLong)('finds most planted bugs within 15 seeds', { timeout: 400_000 }, async () => {
+it('finds most planted bugs within 15 seeds @long', { timeout: 400_000 }, async () => {
   let found = 0;
   for (const bug of bugs) if (await firstFailure('raft', raftWith(bug), 15)) found++;
   expect(found).toBeGreaterThan(bugs.length / 2);
 });
 
-it.runIf(isLong)(
-  'finds all within 1,000, and most within 100 with three faults or fewer',
+it(
+  'finds all within 1,000, and most within 100 with three faults or fewer @long',
   { timeout: 3_600_000 },
   async () => {
     let simple = 0;

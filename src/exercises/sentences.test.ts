@@ -1,8 +1,7 @@
-/**
- * A cause names every fault of its run, and each of its claims is borne out by a replay with a full trace.
- * @module-tag slow
- */
+// @slow
+/** A cause names every fault of its run, and each of its claims is borne out by a replay with a full trace. */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { takesDown, type Input } from '../kernel/shared/input';
 import { diskOf } from '../kernel/node/kinds';
 import type { LostMessage, Message } from '../kernel/network/message';
@@ -22,8 +21,6 @@ import { checked, exerciseNamed, runnerFor } from './testing/checks';
 import { js, temptingSolution } from './testing/solutions';
 import { WRONG } from './testing/wrong';
 import type { Failure } from './shared/types';
-
-const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
 
 const WORDS: Partial<Record<string, RegExp>> = {
   crash: /crashed/,
@@ -149,7 +146,7 @@ describe('the cause', { timeout: 120_000 }, () => {
     'cas',
     'limiter',
     'payment',
-    ...(IS_LONG ? ['register', 'election', 'raft'] : []),
+    ...(isLong ? ['register', 'election', 'raft'] : []),
   ];
   it.each(shrunk)('of the shrunk failure of the tempting %s', async (id) => {
     expectTold(id, temptingSolution(id), (await checked(id, temptingSolution(id))).failure);

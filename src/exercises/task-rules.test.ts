@@ -41,7 +41,7 @@ describe.each(TASK_RULES)('the task of $exercise', { timeout: 120_000 }, ({ exer
   for (const breach of wrong) {
     if (typeof breach === 'string' || tested.has(breach)) continue;
     tested.add(breach);
-    it(`fails a program that ${breach.does}`, { tags: breach.isSlow ? ['slow'] : [] }, async () => {
+    it(`fails a program that ${breach.does}${breach.isSlow ? ' @slow' : ''}`, async () => {
       const failure = await failureOf(exercise, breach);
       expect([failure?.says, failure?.cause?.says].join(' ').trim()).toMatch(breach.told);
     });

@@ -5,7 +5,7 @@ import { flattenMarks } from '../drawing/widgets/marks';
 import { boxOf } from '../drawing/widgets/text';
 import { loadFigures } from '../labs/figures';
 import { testedLabs } from '../labs/testing/open-lab';
-import { everyNth } from '../labs/testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 import { factHolds, measureFact } from '../run/grading/facts';
 import { drawFrame, surveyOf } from './frame';
 import type { Picture } from './messages';

@@ -1,3 +1,4 @@
+// @quick
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';

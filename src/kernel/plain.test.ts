@@ -1,3 +1,4 @@
+// @quick
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { appendToLog, copyPlain, createLog, findNonPlainData, logItem, type AppendLog } from './plain';

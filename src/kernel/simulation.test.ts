@@ -1,3 +1,4 @@
+// @quick
 /**
  * Sources:
  * - INV-4: the design of the event loop.

@@ -4,7 +4,7 @@ import { axesOf } from '../compare/shared/axes';
 import { beats } from '../compare/shared/marks';
 import { planOf } from '../compare/shared/plan';
 import { columnsOf, describedLab, finishedCurve, onlyColumn } from '../compare/testing/compared';
-import { everyNth, takesAll } from './testing/sample';
+import { everyNth, isLong } from '../kernel/testing/effort';
 import { labsWithVariants, OTHER_SEEDS } from './testing/variants';
 
 const plans = (await labsWithVariants()).map(({ id, lab, lesson }) => ({
@@ -42,7 +42,7 @@ describe.each(everyNth(curves, Math.ceil(curves.length / 3)))(
         expect(marked.column.cells).toEqual(columnsOf(onlyColumn(plan.comparison, index))[0].cells);
         const { leads, counted } = findings ?? expect.fail();
         expect(leads).not.toEqual([]);
-        if (!takesAll) return;
+        if (!isLong) return;
         const claimed = counted.filter(({ value }) =>
           leads.some(({ from, to }) => value >= from && value <= to),
         );

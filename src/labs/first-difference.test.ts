@@ -12,7 +12,7 @@ import { loadLesson } from './lessons';
 import { freePlays } from './testing/free-play';
 import { openLab, testedLabs } from './testing/open-lab';
 import { sessionOf } from './testing/runs';
-import { everyNth } from './testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 
 const UNTIL_US = 5_000_000;
 

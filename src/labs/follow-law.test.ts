@@ -9,10 +9,10 @@ import { followRequest } from '../run/why/follow';
 import type { Lab } from '../scenario/lab/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { sessionOf } from './testing/runs';
-import { takesAll } from './testing/sample';
+import { isLong } from '../kernel/testing/effort';
 
 const SENT_US = 2_000_001;
-const RUNS = takesAll ? 25 : 5;
+const RUNS = isLong ? 25 : 5;
 
 function clientsOf({ model }: Session) {
   return model.nodes.flatMap(({ id, kind, params, present }) => {

@@ -1,5 +1,6 @@
 /** Gauges in the worst moment: while their node is down, paused or cut off, they tell the truth or are unknown. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import type { GaugeSubject } from '../kernel/metrics/gauges';
 import { US_PER_S } from '../kernel/shared/time';
 import type { SimNode } from '../kernel/world';
@@ -11,7 +12,6 @@ import type { Lab } from '../scenario/lab/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor, sessionOf, type RunParts } from './testing/runs';
 
-const LONG = process.env.FAULTLINE_LONG !== undefined;
 const [FROM_SEC, UNTIL_SEC, BACK_SEC] = [3, 7, 10];
 
 /** Gauges that a restart changes at once. */
@@ -101,7 +101,7 @@ describe('[K-M7] the gauges of a node that is down, paused or cut off', { timeou
     const lies = start.sim.world.nodes.flatMap((node) => {
       const gauges = gaugesOf(start, node);
       const set = gauges.map(({ name, of }) => (of === 'memory' ? '' : name + of)).join('');
-      if (!node.present || gauges.length === 0 || (tried.has(set) && !LONG)) return [];
+      if (!node.present || gauges.length === 0 || (tried.has(set) && !isLong)) return [];
       tried.add(set);
       const faults = gauges.some(({ of }) => of === 'measurement')
         ? ['crash', 'pause', 'isolate']

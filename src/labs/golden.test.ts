@@ -1,3 +1,4 @@
+// @quick
 /** Every lab does what it did when its runs were last reviewed. */
 import { describe } from 'vitest';
 import { testGolden } from './testing/golden';

@@ -11,7 +11,6 @@ import { builtIn } from '../scenario/model/parts';
 import { settingSpecOf } from '../scenario/text/input-label';
 import { loadLesson } from './lessons';
 import { openLab, testedLabs } from './testing/open-lab';
-import { takesAll } from './testing/sample';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => {
@@ -28,7 +27,7 @@ const ODD_SEC = [2.37, 6.71, 23.45, 1.2, 3.55, 5.08, 8.94, 12.6, 17.26];
 function pressesOf(seed: number, opensAtSec = 10): LessonStepStart[] {
   const nine = [0, 1, 2].flatMap((more) => [11, 14, 20].map((atSec) => ({ seed: seed + more, atSec })));
   const odd = ODD_SEC.map((sec, i) => ({ seed: seed + 3 + i, atSec: opensAtSec + sec }));
-  return isLong ? [...nine, ...odd] : takesAll ? [nine[0], odd[0]] : [odd[0]];
+  return isLong ? [...nine, ...odd] : [odd[0]];
 }
 
 it.each(labs)(

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../kernel/network/message';
 import { forEachInFlight } from '../kernel/network/network';
-import { isLong } from '../kernel/testing/effort';
+import { everyNth, isLong } from '../kernel/testing/effort';
 import { displayOf } from '../nodes/display/index';
 import { Session } from '../run/session';
 import { stepForward, narrateStep } from '../run/stepping/index';
@@ -13,7 +13,6 @@ import { builtIn } from '../scenario/model/parts';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 import { saysOf } from './testing/steps';
-import { everyNth } from './testing/sample';
 
 const labs = await Promise.all(testedLabs.map(({ id }) => openLab(id)));
 const DELAY_US = 200_000;

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { harmsOf } from '../kernel/metrics/harm';
 import { US_PER_S } from '../kernel/shared/time';
-import { isLong } from '../kernel/testing/effort';
+import { everyNth, isLong } from '../kernel/testing/effort';
 import { countOf, meanOf } from '../run/metrics/metrics-of';
 import { signalsIn } from '../run/metrics/signals';
 import { nodesIn } from '../run/narration/context';
@@ -19,7 +19,6 @@ import type { SignalScope } from '../scenario/lab/signals';
 import { loadAllParts } from '../scenario/model/parts';
 import { randomTrial, variantRuns } from './testing/variant-trials';
 import { sessionOf } from './testing/runs';
-import { everyNth } from './testing/sample';
 
 const SEEDS = isLong ? [1, 2, 3] : [1];
 const LATELY_US = 3 * US_PER_S;

@@ -2,7 +2,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { OUT_OF_MEMORY } from '../kernel/node/lifecycle';
 import { createStreams, nextBelow, streamOffset } from '../kernel/random/random';
-import { isLong } from '../kernel/testing/effort';
+import { everyNth, isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/shared/time';
 import { signalSourcesOf } from '../run/metrics/scope';
 import { signalsNow, type Signals } from '../run/metrics/signals';
@@ -19,7 +19,6 @@ import { loadLesson } from './lessons';
 import { falsehoodsOf } from './testing/narration';
 import { testedLabs } from './testing/open-lab';
 import { sessionOf } from './testing/runs';
-import { everyNth } from './testing/sample';
 
 const PAIRS = isLong ? 20 : 1;
 /** The second fault begins during the first, and outlasts it. */

@@ -10,7 +10,7 @@ import { loadAllParts } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
-import { everyNth } from './testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 import { falsehoodsOf } from './testing/narration';
 
 const ids = testedLabs.map(({ id }) => id);

@@ -11,7 +11,7 @@ import { loadLab } from './index';
 import { falsehoodsOf } from './testing/narration';
 import { testedLabs } from './testing/open-lab';
 import { sessionOf } from './testing/runs';
-import { everyNth } from './testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 
 beforeAll(loadAllParts, 120_000);
 

@@ -18,11 +18,10 @@ import { loadLab } from './index';
 import { testedLabs } from './testing/open-lab';
 import { inputsOf, sessionOf } from './testing/runs';
 import { DENIALS, falsehoodsOf } from './testing/narration';
-import { everyNth } from './testing/sample';
+import { everyNth, isLong } from '../kernel/testing/effort';
 import { applyEditedLog } from '../run/steering/apply-edited-log';
 
 const AT_SEC = 10;
-const LONG = process.env.FAULTLINE_LONG !== undefined;
 
 /** A session that has lived for ten seconds. All faults are tried in it, one after the other. */
 async function livedIn(id: string): Promise<{ lab: Lab; session: Session }> {
@@ -58,7 +57,7 @@ function faultsOf({ scenario }: Lab): string[] {
   const ids = scenario.nodes.filter(({ present }) => present !== false).map(({ id }) => id);
   const links = scenario.links.filter(({ between }) => between.every((id) => ids.includes(id)));
   const cuts = links.map(({ between }) => `cut ${between.join('<->')}`);
-  if (!LONG) return [`crash ${ids[Math.floor(ids.length / 2)]}`, cuts[cuts.length - 1]];
+  if (!isLong) return [`crash ${ids[Math.floor(ids.length / 2)]}`, cuts[cuts.length - 1]];
   return [
     ...ids.flatMap((id) => [`crash ${id}`, `kill ${id}`, `pause ${id}`, `slow ${id} 5`, `isolate ${id}`]),
     ...cuts,
@@ -110,7 +109,7 @@ beforeAll(loadAllParts);
 
 const labIds = testedLabs.map(({ id }) => id);
 
-describe.each(labIds)('%s', { timeout: LONG ? 600_000 : 60_000 }, (id) => {
+describe.each(labIds)('%s', { timeout: isLong ? 600_000 : 60_000 }, (id) => {
   it('invites to a first break that shows within ten seconds', async () => {
     const { lab, session } = await livedIn(id);
     for (const text of [lab.invitation?.is, lab.invitation?.try]) {

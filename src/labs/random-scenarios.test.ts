@@ -1,5 +1,6 @@
 /** No scenario file ends a run with an internal error. It runs, or it is refused with a sentence. */
 import { expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { RunStopped } from '../kernel/events/stopped';
 import { US_PER_S } from '../kernel/shared/time';
 import { TooMuch } from '../kernel/events/too-much';
@@ -14,7 +15,7 @@ import { labEntries, loadLab } from './index';
 import { randomCase, type RandomCase } from './testing/random-scenarios';
 import { inputsOf } from './testing/runs';
 
-const CASES = process.env.FAULTLINE_LONG === undefined ? 200 : 20_000;
+const CASES = isLong ? 20_000 : 200;
 const EACH_TEST = 100;
 const UNTIL_SEC = 4;
 /** Some values create very much traffic. So a run ends after this many events at the latest. */

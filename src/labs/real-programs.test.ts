@@ -4,6 +4,7 @@
  * seeds, and the figures are printed.
  */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import type { Message } from '../kernel/network/message';
 import { nodeOf } from '../kernel/world';
 import type { ReplicaAnswer } from '../nodes/replication/messages';
@@ -24,9 +25,8 @@ import { runFor } from './testing/runs';
 import { entriesOf, traced } from './testing/traces';
 import { lab as zab } from './zab/lab';
 
-const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
-const SEEDS = IS_LONG ? 200 : 15;
-const PATIENT = { timeout: IS_LONG ? 600_000 : 60_000 };
+const SEEDS = isLong ? 200 : 15;
+const PATIENT = { timeout: isLong ? 600_000 : 60_000 };
 /** The programs ran on one machine. */
 const NEAR = { 'links.latencyMs': 0.2 };
 const FAILED = ['requests.failed', 'requests.timedOut', 'requests.rejected'];
@@ -36,7 +36,7 @@ function medianOf(name: string, values: readonly number[]): number {
   const [least, p10, median, p90, most] = [0, 0.1, 0.5, 0.9, 1].map(
     (share) => sorted[Math.round(share * (sorted.length - 1))],
   );
-  if (IS_LONG) console.info(`${name}: ${median} (${[least, p10, p90, most].join(', ')})`);
+  if (isLong) console.info(`${name}: ${median} (${[least, p10, p90, most].join(', ')})`);
   return median;
 }
 
@@ -48,7 +48,7 @@ function expectWithin(name: string, values: readonly number[], least: number, mo
 
 function expectMeanWithin(name: string, values: readonly number[], [least, most]: readonly number[]): void {
   const mean = values.reduce((sum, value) => sum + value) / values.length;
-  if (IS_LONG) console.info(`${name}: mean ${mean} (${Math.min(...values)}, ${Math.max(...values)})`);
+  if (isLong) console.info(`${name}: mean ${mean} (${Math.min(...values)}, ${Math.max(...values)})`);
   expect(mean, name).toBeGreaterThanOrEqual(least);
   expect(mean, name).toBeLessThanOrEqual(most);
 }
@@ -146,7 +146,7 @@ describe('Serf', PATIENT, () => {
   });
 
   it('a pause of 3 s is never death, and one of 9 s nearly always', () => {
-    const shares = (IS_LONG ? [3, 5, 6, 7, 9] : [3, 9]).map((sec) => {
+    const shares = (isLong ? [3, 5, 6, 7, 9] : [3, 9]).map((sec) => {
       const runs = Array.from(runsOf(gossip, knobs, SEEDS, 10, 10), (run) =>
         run.give(`0s..${sec}s pause m7`).goTo(sec + 6),
       );
@@ -202,7 +202,7 @@ describe('Redis', PATIENT, () => {
     const list = drawKeyList({ ...plan, count: 100_000, seed: 1 });
     const { rows } = new KeyRace(list, { capacity: 1128, ttlReads: 100 }).goOn(() => true);
     const percents = new Map(rows.map(({ id, hits }) => [id, hits / 1000]));
-    if (IS_LONG) console.info(`Redis, ${name}: ${JSON.stringify([...percents])}`);
+    if (isLong) console.info(`Redis, ${name}: ${JSON.stringify([...percents])}`);
     expect(Math.abs((percents.get('sampledLru') ?? 0) - real)).toBeLessThan(points);
   });
 });

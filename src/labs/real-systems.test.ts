@@ -1,5 +1,6 @@
 /** Own systems beside RabbitMQ, Redis Sentinel and a shop: Faultline's side of their table in `docs/reference/accuracy.md`. */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { makeReport } from '../report/shared/report';
 import { inThreadRunner, planOf, resultOf } from '../report/testing/breaking';
 import type { KnobValues } from '../scenario/model/build';
@@ -8,7 +9,7 @@ import { part, runSystem, systemOf, team } from './testing/own-system';
 const EVEN = { arrivals: 'even', keys: 1000 };
 
 function shown(name: string, value: number): number {
-  if (process.env.FAULTLINE_LONG) console.info(`${name}: ${value}`);
+  if (isLong) console.info(`${name}: ${value}`);
   return value;
 }
 

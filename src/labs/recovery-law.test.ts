@@ -3,6 +3,7 @@
  * them, the members of its groups share the work as there, and its rate of messages has levelled off.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { loadAllParts } from '../scenario/model/parts';
 import { LASTING, type Lasting } from './testing/lasting';
 import { part, systemOf } from './testing/own-system';
@@ -17,7 +18,6 @@ import {
   type Trial,
 } from './testing/recovery';
 
-const LONG = process.env.FAULTLINE_LONG !== undefined;
 const LONG_TRIALS = 20;
 /** So many of them are repeated with random switches, which makes twenty times the sample of the short test. */
 const LONG_SWITCH_TRIALS = 4;
@@ -37,18 +37,20 @@ function trialsOf(system: System): Trial[] {
   // The systems of the short test get consecutive numbers, so that it has each type of trial.
   const first = place % SHORT_STEP === 0 ? place / SHORT_STEP : place;
   return [
-    ...Array.from({ length: LONG ? LONG_SWITCH_TRIALS : 1 }, (_, i) =>
+    ...Array.from({ length: isLong ? LONG_SWITCH_TRIALS : 1 }, (_, i) =>
       drawTrial(system, (first + i) % LONG_TRIALS, true),
     ),
-    ...Array.from({ length: LONG ? LONG_TRIALS : 0 }, (_, number) => drawTrial(system, number, false)),
+    ...Array.from({ length: isLong ? LONG_TRIALS : 0 }, (_, number) => drawTrial(system, number, false)),
   ];
 }
 
 beforeAll(loadAllParts);
 
-describe('a minute after healing', { timeout: LONG ? 3_600_000 : 120_000 }, () => {
+describe('a minute after healing', { timeout: isLong ? 3_600_000 : 120_000 }, () => {
   const named = process.env.FAULTLINE_LABS?.split(',');
-  const sampled = systemIds.filter((id, place) => named?.includes(id) ?? (LONG || place % SHORT_STEP === 0));
+  const sampled = systemIds.filter(
+    (id, place) => named?.includes(id) ?? (isLong || place % SHORT_STEP === 0),
+  );
 
   it.each(sampled)('%s is back', async (id) => {
     const system = await openSystem(id);
@@ -57,7 +59,7 @@ describe('a minute after healing', { timeout: LONG ? 3_600_000 : 120_000 }, () =
     const trials = trialsOf(system);
     const judged = trials.flatMap((drawn) => {
       // The short test has only one trial. If its knobs make it too large to run, its faults are judged without them.
-      for (const trial of LONG ? [drawn] : [drawn, { ...drawn, knobs: {} }]) {
+      for (const trial of isLong ? [drawn] : [drawn, { ...drawn, knobs: {} }]) {
         const found = judge(trial);
         if (found) return [{ trial, found }];
       }

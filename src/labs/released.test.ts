@@ -1,3 +1,4 @@
+// @quick
 /**
  * Released names and the scenarios of saved moments must keep working. `RELEASE=1 npx vitest run
  * src/labs/released.test.ts` adds the names, scenarios and variants of this version to the data; run it for each

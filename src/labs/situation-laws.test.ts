@@ -23,11 +23,11 @@ import { linksDelayedBy } from '../scenario/model/link-settings';
 import { builtIn } from '../scenario/model/parts';
 import { drawnChanges } from './testing/drawn-changes';
 import { runFor, sessionOf } from './testing/runs';
-import { takesAll } from './testing/sample';
+import { isLong } from '../kernel/testing/effort';
 import { knobReaderOf, labsWithVariants } from './testing/variants';
 
 const labs = await labsWithVariants();
-const DRAWS = takesAll ? 24 : 2;
+const DRAWS = isLong ? 24 : 2;
 /** Larger runs are left out, since they would take most of the time. */
 const MAX_EVENTS = 200_000;
 
@@ -128,7 +128,7 @@ describe.each(labs)('the numbers of $id', ({ id: labId, lab, lesson }) => {
   it('keep the four laws under drawn changes', { timeout: 3_600_000 }, async ({ annotate }) => {
     const counts = { columns: 0, notices: 0 };
     const check = (changes: Changes, index: number): void => {
-      const whole = comparisonOf(lab, lesson, { ...changes, seeds: takesAll ? [1, 2] : [1] });
+      const whole = comparisonOf(lab, lesson, { ...changes, seeds: isLong ? [1, 2] : [1] });
       const situation = whole.situations[index];
       const comparison = { ...whole, situations: [{ ...situation, expected: undefined }] };
       const [column, label] = [smallColumn(comparison), `${situation.id} with ${JSON.stringify(changes)}`];
@@ -163,10 +163,10 @@ describe.each(labs)('the numbers of $id', ({ id: labId, lab, lesson }) => {
     };
     for (const [draw, changes] of drawnChanges(describedLab(lab, lesson), DRAWS, 1).entries())
       for (const index of templates.keys())
-        if (takesAll || index === draw % templates.length) check(changes, index);
+        if (isLong || index === draw % templates.length) check(changes, index);
     await annotate(`${labId}: ${counts.notices} of ${counts.columns} drawn columns have a notice`);
     // A notice is the last resort.
-    if (takesAll) expect(counts.notices / counts.columns).toBeLessThan(0.5);
+    if (isLong) expect(counts.notices / counts.columns).toBeLessThan(0.5);
   });
 });
 

@@ -21,7 +21,7 @@ import { diagramOf, variantFigure, variantOf } from '../scenario/lab/variants';
 import type { KnobValues } from '../scenario/model/build';
 import { builtIn } from '../scenario/model/parts';
 import { inputsOf, runFor, sessionOf } from './testing/runs';
-import { everyNth, takesAll } from './testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 import { knobReaderOf, labsWithVariants, OTHER_SEEDS } from './testing/variants';
 
 const labs = await labsWithVariants();
@@ -140,14 +140,10 @@ describe.each(sampled)('the figures of $id', ({ lab, lesson }) => {
     expect(brokenOrderings(columns)).toEqual([]);
   });
 
-  it.runIf(takesAll)(
-    'have their declared orderings with twenty other seeds',
-    () => {
-      const other = comparisonOf(lab, lesson, { seeds: OTHER_SEEDS });
-      expect(brokenOrderings(columnsOf(other))).toEqual([]);
-    },
-    600_000,
-  );
+  it('have their declared orderings with twenty other seeds @long', () => {
+    const other = comparisonOf(lab, lesson, { seeds: OTHER_SEEDS });
+    expect(brokenOrderings(columnsOf(other))).toEqual([]);
+  }, 600_000);
 
   it('give each variant a cost: somewhere a sibling is clearly better', () => {
     expect(rowsWhere((row, siblings) => !siblings.some((other) => winsSomewhere(other, row)))).toEqual([]);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { countIn, endCounters, storedWindows } from '../run/metrics/signals';
 import { signalSourcesOf } from '../run/metrics/scope';
 import { runFor, sessionOf } from './testing/runs';
-import { everyNth } from './testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 import { variantRuns } from './testing/variant-trials';
 
 const runs = await variantRuns();

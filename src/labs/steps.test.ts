@@ -4,7 +4,7 @@ import type { NextEvent } from '../kernel/events/events';
 import { RESTART_TIMER } from '../kernel/node/lifecycle';
 import type { Message, Named } from '../kernel/network/message';
 import { findInFlight } from '../kernel/network/network';
-import { isLong } from '../kernel/testing/effort';
+import { everyNth, isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/shared/time';
 import { displayOf } from '../nodes/display/index';
 import { createLog } from '../run/shared/log';
@@ -21,7 +21,6 @@ import type { Lab } from '../scenario/lab/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 import { isPlain, pressNext, saysOf } from './testing/steps';
-import { everyNth } from './testing/sample';
 
 const labs = await Promise.all(testedLabs.map(({ id }) => openLab(id)));
 const PROTOCOLS = ['circuit-breaker', 'paxos', 'pbft', 'raft', 'saga', 'two-phase-commit', 'zab'];

@@ -7,7 +7,7 @@ import type { Session } from '../run/session';
 import { waitAt } from '../run/why/waits';
 import { knobsOfVariant } from '../scenario/lab/variants';
 import { sessionOf } from './testing/runs';
-import { everyNth } from './testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 import { labsWithChoices } from './testing/variants';
 
 /** A reason, the node that gives it as `lab variant node`, the time in seconds, and inputs or `knob=value`. */

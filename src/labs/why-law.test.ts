@@ -17,7 +17,7 @@ import { loadLesson } from './lessons';
 import { labEntries } from './index';
 import { openLab, testedLabs } from './testing/open-lab';
 import { part, runSystem, systemOf } from './testing/own-system';
-import { everyNth } from './testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 
 const ENGINE_WORDS = /\b(timer|hop|input|undefined|null|NaN|timedOut|serve done)\b|[a-z][A-Z]|->/;
 

@@ -1,7 +1,5 @@
-/**
- * With two faults, *Why?* names both where both were needed, and only there.
- * @module-tag slow
- */
+// @slow
+/** With two faults, *Why?* names both where both were needed, and only there. */
 import { beforeAll, expect, it } from 'vitest';
 import { cohortsBetween } from '../kernel/metrics/request-cohorts';
 import { US_PER_S } from '../kernel/shared/time';

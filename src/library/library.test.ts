@@ -1,3 +1,4 @@
+// @quick
 /** The library beside the command line and the page. Its threads need the built package: see `cli/package.test.ts`. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -64,7 +65,7 @@ describe('what --json prints is returned', () => {
     );
   });
 
-  it('by search, for a lab and for its scenario', { tags: 'slow' }, async () => {
+  it('by search, for a lab and for its scenario @slow', async () => {
     const found = await printed(
       'search',
       'cache-patterns',

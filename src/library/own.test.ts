@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { encodedMomentIn } from '../app/features/share/link';
 import { readLink } from '../app/features/share/read-link';

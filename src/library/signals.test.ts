@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import { sim } from '../cli/testing/sim';
 import { US_PER_S } from '../kernel/shared/time';

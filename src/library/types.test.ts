@@ -1,3 +1,4 @@
+// @quick
 /** The public types are written by hand. The type checker runs these assertions. */
 import { expectTypeOf, it } from 'vitest';
 import type { linkForm } from '../scenario/formats/scenarios/schema';

@@ -1,3 +1,4 @@
+// @quick
 import { afterEach, expect, it, vi } from 'vitest';
 import { COMPUTED_LONG, KeptBusy, RAN_LONG } from '../nodes/own-code/shared/watchdog';
 import { newPulse, watchPulse } from './watchdog';

@@ -1,9 +1,8 @@
-/**
- * The laws of a report, on random drawings.
- * @module-tag slow
- */
+// @slow
+/** The laws of a report, on random drawings. */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { cardOf, cardsOf, namesOf, type DrawnCard } from '../scenario/cards/cards';
 import { usedCards } from '../builder/links';
 import { costOf } from '../builder/cost';
@@ -27,7 +26,6 @@ import { severityOf } from './shared/incidents/incident';
 import { makeReport } from './shared/report';
 import { reportText } from './shared/report-text';
 
-const isLong = process.env.FAULTLINE_LONG !== undefined;
 const numRuns = isLong ? 100 : 2;
 const timeout = 600_000;
 const OFF = 0.15;
@@ -192,7 +190,7 @@ for (const [nth, scenario] of fc.sample(drawings, { numRuns, seed: 1 }).entries(
   });
 }
 
-it.runIf(isLong)('four fifths of the drawings need no excuse, and most get a fix', () => {
+it('four fifths of the drawings need no excuse, and most get a fix @long', () => {
   expect(seen.capacityExcuses).toBeLessThanOrEqual(numRuns / 5);
   expect(seen.growthExcuses).toBeLessThanOrEqual(numRuns / 5);
   expect(seen.mends).toBeGreaterThan(numRuns / 2);

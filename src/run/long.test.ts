@@ -1,7 +1,5 @@
-/**
- * Long runs: hours of simulated time take a bounded amount of memory, and every moment can be reached quickly.
- * @module-tag slow
- */
+// @slow
+/** Long runs: hours of simulated time take a bounded amount of memory, and every moment can be reached quickly. */
 import { expect, it, vi } from 'vitest';
 import { US_PER_S } from '../kernel/shared/time';
 import { bytesOf } from './history/checkpoints';

@@ -1,7 +1,5 @@
-/**
- * The memory of a run does not grow with its length, except for records that the simulated system has to keep.
- * @module-tag slow
- */
+// @slow
+/** The memory of a run does not grow with its length, except for records that the simulated system has to keep. */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/shared/time';

@@ -37,8 +37,8 @@ function openHost() {
     });
 }
 
-it.runIf(process.env.FAULTLINE_LONG !== undefined)(
-  'from the second to the eighth hour of load balancing memory grows by less than 10 %, and stays below 300 MB',
+it(
+  'from the second to the eighth hour of load balancing memory grows by less than 10 %, and stays below 300 MB @long',
   { timeout: 1_800_000 },
   async () => {
     const lab = await loadLab('load-balancing');

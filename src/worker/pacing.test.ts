@@ -257,7 +257,7 @@ describe('the trace hash', () => {
     await fc.assert(property, { numRuns: 40 });
   });
 
-  it('is the same after a replay of what was done, at one go', { tags: 'slow' }, async () => {
+  it('is the same after a replay of what was done, at one go @slow', async () => {
     const property = fc.asyncProperty(
       fc.array(fc.tuple(chainActs, fc.integer({ min: 1, max: 80 })), { minLength: 1, maxLength: 6 }),
       async (acts) => {

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { FromWorker, JobRequest, RequestType } from '../protocol/messages';
 import { labEntries, loadLab } from '../labs/index';
 import { createLog } from '../run/shared/log';
-import { everyNth } from '../labs/testing/sample';
+import { everyNth } from '../kernel/testing/effort';
 import { openLab, testedLabs } from '../labs/testing/open-lab';
 import { outcomesOf } from '../scenario/lab/outcome';
 

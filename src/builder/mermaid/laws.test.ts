@@ -1,9 +1,8 @@
-/**
- * The laws of imports, on random flowcharts and random drawings.
- * @module-tag slow
- */
+// @slow
+/** The laws of imports, on random flowcharts and random drawings. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { runSystem } from '../../labs/testing/own-system';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
@@ -14,7 +13,7 @@ import { arrowKey } from './choices';
 import { fromMermaid, type Imported } from './from-mermaid';
 import { toMermaid } from './to-mermaid';
 
-const RUNS = { seed: 1, numRuns: process.env.FAULTLINE_LONG ? 2000 : 30 };
+const RUNS = { seed: 1, numRuns: isLong ? 2000 : 30 };
 const LONG_MS = 3_600_000;
 
 const LABELS =

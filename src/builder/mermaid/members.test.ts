@@ -1,11 +1,12 @@
 /** Boxes that belong together: numbered siblings, and the servers of a consensus cluster. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { runSystem } from '../../labs/testing/own-system';
 import { cardsOf, isManaged } from '../../scenario/cards/cards';
 import { chart } from '../testing/draw';
 
-const RUNS = { seed: 1, numRuns: process.env.FAULTLINE_LONG ? 1000 : 60 };
+const RUNS = { seed: 1, numRuns: isLong ? 1000 : 60 };
 
 /** Each component behind the users, the balancer and the API, with its count, and a question mark if a row has one. */
 function partsIn(body: string): string {

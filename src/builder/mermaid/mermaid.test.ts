@@ -93,7 +93,7 @@ describe('reading', () => {
     ).toEqual(['Users: Service', 'clients (added): Clients', 'Tax → API Gateway: Left out']);
   });
 
-  it('a system with a trillion ways through it is drawn, and said to be too much', { tags: 'slow' }, () => {
+  it('a system with a trillion ways through it is drawn, and said to be too much @slow', () => {
     const layers = Array.from({ length: 40 }, (_, i) => `api${i}a & api${i}b`);
     const { scenario, notes } = read(`graph LR\nusers --> api --> ${layers.join(' --> ')} --> db`);
     expect(linksOf(scenario)).toHaveLength(161);
@@ -287,7 +287,7 @@ describe('writing', () => {
     expect([partsOf(again), linksOf(again)]).toEqual([partsOf(scenario), linksOf(scenario)]);
   });
 
-  it('a title is a string of YAML, and is read again', { tags: 'slow' }, () => {
+  it('a title is a string of YAML, and is read again @slow', () => {
     const { scenario } = read(SHOP);
     expect(toMermaid(builtIn, { ...scenario, title: "Bob's shop: 100% #1" })).toContain(
       `title: "Bob's shop: 100% #1"\n`,

@@ -1,6 +1,7 @@
 /** An import assumes no redundancy in silence. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { runSystem } from '../../labs/testing/own-system';
 import { cardsOf, isManaged } from '../../scenario/cards/cards';
 import { builtIn } from '../../scenario/model/parts';
@@ -11,7 +12,7 @@ import { ENTRANCES } from './roles';
 import { DISTRIBUTED } from './vocabulary';
 import { phrasesIn } from './words';
 
-const RUNS = { seed: 1, numRuns: process.env.FAULTLINE_LONG ? 1000 : 50 };
+const RUNS = { seed: 1, numRuns: isLong ? 1000 : 50 };
 
 /** Each redundant component: `managed` or its count, with a question mark if one of its rows has one. */
 function redundancyIn(body: string): string {

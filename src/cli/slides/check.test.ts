@@ -1,3 +1,4 @@
+// @quick
 /** Each case plants one mistake in a sound slide, so exactly that one must be found. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

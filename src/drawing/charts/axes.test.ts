@@ -1,7 +1,7 @@
 /** The y axes while a run plays. */
 import { describe, expect, it } from 'vitest';
 import { freePlays } from '../../labs/testing/free-play';
-import { everyNth } from '../../labs/testing/sample';
+import { everyNth } from '../../kernel/testing/effort';
 import { fitAxis, nextAxis, withFixedAxis, type ShownAxis } from './axes';
 import type { Chart, Frame } from './chart';
 import { chartsOverTime, labs, playFreely, playStep, type ShownRow } from './testing/playback';

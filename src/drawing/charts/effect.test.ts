@@ -2,10 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { describeRun } from '../../frames/opened';
 import { US_PER_S } from '../../kernel/shared/time';
-import { isLong } from '../../kernel/testing/effort';
+import { everyNth, isLong } from '../../kernel/testing/effort';
 import { loadLab } from '../../labs/index';
 import { sessionOf } from '../../labs/testing/runs';
-import { everyNth } from '../../labs/testing/sample';
 import { randomTrial, variantRuns, type VariantRun } from '../../labs/testing/variant-trials';
 import type { Effect } from '../../protocol/messages';
 import { advanceForecast, beginForecast } from '../../run/metrics/forecast';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry';
 import { freePlays } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
-import { everyNth, takesAll } from '../../labs/testing/sample';
+import { everyNth, isLong } from '../../kernel/testing/effort';
 import type { Fault } from './chart';
 import { placeFaultLabels } from './fault-labels';
 import { Labels } from './labels';
@@ -100,7 +100,7 @@ it('keeps the labels of any faults in order, apart and within their room', () =>
 });
 
 describe.each(everyNth(labs, 4, 2))('the labels of faults in $id', ({ lab, lesson }) => {
-  it.each(freePlays(lab, [1, 4], takesAll ? 6 : 2).map((inputs) => ({ inputs })))(
+  it.each(freePlays(lab, [1, 4], isLong ? 6 : 2).map((inputs) => ({ inputs })))(
     'stand above the plot, clear of each other, after $inputs',
     ({ inputs }) => {
       const session = sessionOf(lab, { inputs, knobs: lesson?.opening });

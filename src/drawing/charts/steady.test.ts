@@ -1,7 +1,7 @@
 /** The headlines of the charts, and what they plot, while a run plays. */
 import { describe, expect, it } from 'vitest';
 import { freePlays } from '../../labs/testing/free-play';
-import { everyNth } from '../../labs/testing/sample';
+import { everyNth } from '../../kernel/testing/effort';
 import { formatRate, formatRatio } from '../../scenario/text/signal-format';
 import type { Chart } from './chart';
 import { latencyFormat } from './latency-chart';

@@ -1,10 +1,9 @@
 /** Panels leave the diagram any width. It may then pan, but the words of its cards stay legible. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isLong } from '../../kernel/testing/effort';
+import { isInSample, isLong } from '../../kernel/testing/effort';
 import { loadLesson } from '../../labs/lessons';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
-import { takesAll } from '../../labs/testing/sample';
 import { playLessonRun } from '../../run/lesson/play';
 import { lessonStepsOf } from '../../scenario/lab/lesson';
 import { builtIn } from '../../scenario/model/parts';
@@ -25,7 +24,7 @@ const rows = fc.record({
 });
 const ROOMS = fc.sample(fc.oneof(columns, rows), { seed: 1, numRuns: isLong ? 200 : 40 });
 
-it.each(testedLabs.map(({ id }) => id).filter((id) => takesAll || IN_CI.includes(id)))(
+it.each(testedLabs.map(({ id }) => id).filter((id) => isInSample(id, IN_CI)))(
   'the cards of %s hold their words in any room',
   async (id) => {
     const [{ lab }, lesson] = [await openLab(id), await loadLesson(id)];

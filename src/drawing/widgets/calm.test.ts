@@ -2,14 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
-import { takesAll } from '../../labs/testing/sample';
+import { isInSample, isLong } from '../../kernel/testing/effort';
 import { SPACES } from '../layout/testing/spaces';
 import { flickerIn } from './testing/captions';
 import { pacedPlaybacksOf, playbacksOf, snapshotsOf, type Playback } from './testing/playback';
 
 /** Together these have workers, named senders, a full buffer, phones, logs and traced requests. */
 const SAMPLE = ['backpressure', 'cascading-failure', 'graphql-n-plus-one', 'saga', 'service-mesh'];
-const spaces = takesAll ? [SPACES['1440×790'], SPACES['1280×590']] : [SPACES['1366×650']];
+const spaces = isLong ? [SPACES['1440×790'], SPACES['1280×590']] : [SPACES['1366×650']];
 
 async function flickerOf(playbacks: Iterable<Playback>): Promise<string[]> {
   const flaws: string[] = [];
@@ -21,7 +21,7 @@ async function flickerOf(playbacks: Iterable<Playback>): Promise<string[]> {
 }
 
 describe.each(testedLabs)('the lab $id changes no caption more than once a second', ({ id }) => {
-  it.runIf(takesAll || SAMPLE.includes(id))(
+  it.runIf(isInSample(id, SAMPLE))(
     'healthy, in its steps and variants, and after faults',
     async () => {
       const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
@@ -30,7 +30,7 @@ describe.each(testedLabs)('the lab $id changes no caption more than once a secon
     240_000,
   );
 
-  it('while a step hurries', { tags: 'slow', timeout: 240_000 }, async () => {
+  it('while a step hurries @slow', { timeout: 240_000 }, async () => {
     const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
     // A user presses the button after a few seconds, and between two whole ones.
     const press = { seed: lab.scenario.seed, atSec: 17.05 };

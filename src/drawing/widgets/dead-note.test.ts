@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { sessionOf } from '../../labs/testing/runs';
-import { everyNth } from '../../labs/testing/sample';
+import { everyNth } from '../../kernel/testing/effort';
 import { knobReaderOf, labsWithChoices } from '../../labs/testing/variants';
 import { diagramOf, knobsOfVariant } from '../../scenario/lab/variants';
 import type { Size } from '../geometry';

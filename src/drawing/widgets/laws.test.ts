@@ -7,7 +7,8 @@ import { describe, expect, it } from 'vitest';
 import { copyWorld } from '../../kernel/world';
 import { loadLesson } from '../../labs/lessons';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
-import { checksLayoutOf, everyNth } from '../../labs/testing/sample';
+import { everyNth, isInSample } from '../../kernel/testing/effort';
+import { SAMPLE } from '../../labs/testing/sample';
 import { playLessonRun } from '../../run/lesson/play';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { Session } from '../../run/session';
@@ -40,7 +41,7 @@ function runsOf({ lab, lesson }: (typeof labs)[number]): [string, Session, Lab][
   ]);
 }
 
-const pictured = labs.filter(({ id, lesson }) => lesson && checksLayoutOf(id));
+const pictured = labs.filter(({ id, lesson }) => lesson && isInSample(id, SAMPLE));
 
 describe.each(everyNth(pictured, 3))('the first picture of $id', (entry) => {
   const hasOpened = (entry.lesson?.picture ?? entry.lab).opening?.opened !== undefined;

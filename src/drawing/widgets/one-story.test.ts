@@ -2,11 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { localTimeUs } from '../../kernel/node/lifecycle';
 import { US_PER_S } from '../../kernel/shared/time';
-import { isLong } from '../../kernel/testing/effort';
+import { everyNth, isLong } from '../../kernel/testing/effort';
 import { displayOf } from '../../nodes/display/index';
 import { detailsOf } from '../../frames/details';
 import { sessionOf } from '../../labs/testing/runs';
-import { everyNth } from '../../labs/testing/sample';
 import { randomTrial, variantRuns, type VariantRun } from '../../labs/testing/variant-trials';
 import type { DetailsView } from '../../protocol/messages';
 import { viewOfSummary } from '../../run/cards/summaries';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { sessionOf } from '../../labs/testing/runs';
-import { everyNth } from '../../labs/testing/sample';
+import { everyNth } from '../../kernel/testing/effort';
 import { knobReaderOf, labsWithChoices } from '../../labs/testing/variants';
 import { waitingCount, type Station } from '../../nodes/toolkit/station';
 import type { DetailsView } from '../../protocol/messages';

@@ -1,7 +1,7 @@
 /** After faults that no lab invites, every card and arrow of every lab still shows the present. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isLong } from '../../kernel/testing/effort';
+import { isInSample, isLong } from '../../kernel/testing/effort';
 import { US_PER_S } from '../../kernel/shared/time';
 import type { SimNode } from '../../kernel/world';
 import { loadLesson } from '../../labs/lessons';
@@ -27,7 +27,7 @@ const CARD = { width: 530, height: 430 };
 
 const labs = await Promise.all(
   testedLabs
-    .filter(({ id }) => isLong || process.env.FAULTLINE_LABS !== undefined || SAMPLE.includes(id))
+    .filter(({ id }) => isInSample(id, SAMPLE))
     .map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
 );
 

@@ -1,7 +1,5 @@
-/**
- * A break and its fix follow the same person, so that the two pictures can be compared.
- * @module-tag slow
- */
+// @slow
+/** A break and its fix follow the same person, so that the two pictures can be compared. */
 import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../../kernel/network/message';
 import { ENTRY } from '../../kernel/trace/trace';
 import { sessionOf } from '../../labs/testing/runs';
-import { takesAll } from '../../labs/testing/sample';
+import { isLong } from '../../kernel/testing/effort';
 import { knobReaderOf, labsWithChoices, playVariant } from '../../labs/testing/variants';
 import { metricsMatching } from '../../run/metrics/metrics-of';
 import { signalSourcesOf } from '../../run/metrics/scope';
@@ -70,7 +70,7 @@ function undrawnSources(lab: Lab, { model }: Session, diagram: Opening = {}, met
 }
 
 describe.each(await labsWithChoices())('the variants of $id', ({ id: labId, lab, lesson, variants }) => {
-  const spaces = takesAll ? SPACES : { '1280×590': SPACES['1280×590'], phone: SPACES.phone };
+  const spaces = isLong ? SPACES : { '1280×590': SPACES['1280×590'], phone: SPACES.phone };
   const readerAt = (knobs = {}) => knobReaderOf(sessionOf(lab, { knobs }));
 
   it('draw the whole path of their requests, and fit their space', async () => {

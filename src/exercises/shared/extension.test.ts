@@ -28,18 +28,14 @@ describe('extended runs', { timeout: 120_000 }, () => {
     for (const seed of extendedSeeds(50)) expect(run({ seed }).failure?.says).toBeUndefined();
   });
 
-  it.each(exercises)(
-    'pass the right solution of $id, with all extended seeds',
-    { tags: 'slow' },
-    async ({ id }) => {
-      const run = await runnerFor(id, rightSolution(id));
-      for (const seed of extendedSeeds()) {
-        const { failure, extent, trial, end } = run({ seed });
-        expect([seed, failure?.says, extent.cutShort]).toEqual([seed, undefined, 0]);
-        expect(run(trial).end).toEqual(end);
-      }
-    },
-  );
+  it.each(exercises)('pass the right solution of $id, with all extended seeds @slow', async ({ id }) => {
+    const run = await runnerFor(id, rightSolution(id));
+    for (const seed of extendedSeeds()) {
+      const { failure, extent, trial, end } = run({ seed });
+      expect([seed, failure?.says, extent.cutShort]).toEqual([seed, undefined, 0]);
+      expect(run(trial).end).toEqual(end);
+    }
+  });
 
   it('begin as the usual run of their seed', async () => {
     const run = await runnerFor('payment', rightSolution('payment'));

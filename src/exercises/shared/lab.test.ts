@@ -1,7 +1,5 @@
-/**
- * What a learner sees of a run: the laws of the labs' steps, letters, cards and *Why?*, on every exercise.
- * @module-tag slow
- */
+// @slow
+/** What a learner sees of a run: the laws of the labs' steps, letters, cards and *Why?*, on every exercise. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
   detailsRequestOf,

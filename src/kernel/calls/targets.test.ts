@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import type { AnyNodeKind, Context, NodeKind } from '../node/contract';
 import { PASS, type AnyPolicyKind } from './policy';

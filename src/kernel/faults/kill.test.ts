@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import type { Input } from '../shared/input';
 import { PROBE } from '../calls/probe';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../simulation';
 import { at, during, entriesOf, MS, nodeIn, plannedKind, tinyKind, tinyRun } from '../testing/tiny';

@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import { addClosed, createHistogram, quantile } from './histogram';
 import { LATENCY_OF, latencyIndex, recordLatency } from './latencies';

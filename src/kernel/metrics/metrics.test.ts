@@ -1,3 +1,4 @@
+// @quick
 import fc from 'fast-check';
 import { firstWindowAfter } from './first-window';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import type { Context } from './contract';
 import { defineNode } from './define-node';

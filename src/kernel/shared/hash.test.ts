@@ -1,3 +1,4 @@
+// @quick
 /** Source of KAV-4: published and computed again; widely used vectors for Austin Appleby's hash (public domain). */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import {
   adviceOn,

@@ -1,3 +1,4 @@
+// @quick
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { US_PER_MS, US_PER_S, formatDuration, parseDurationUs } from './time';

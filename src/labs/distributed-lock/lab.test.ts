@@ -3,6 +3,7 @@
  * Source of P-12: scenario published in M. Kleppmann, *How to do distributed locking*, 2016.
  */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { invariantStatuses } from '../../kernel/invariants/invariant';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/shared/time';
@@ -59,7 +60,7 @@ describe('GT P-12: c1 pauses for longer than its lock lasts, and c2 writes once 
   });
 });
 
-const SEEDS = process.env.FAULTLINE_LONG === undefined ? 1_000 : 5_000;
+const SEEDS = isLong ? 5_000 : 1_000;
 const RUN_SEC = 4;
 
 /**

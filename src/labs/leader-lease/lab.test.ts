@@ -3,6 +3,7 @@
  * Source of P-13: computed.
  */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { invariantStatuses } from '../../kernel/invariants/invariant';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/shared/time';
@@ -22,7 +23,6 @@ await testLab('leader-lease');
 
 /** Runs take long on a busy machine. */
 const BUSY = { timeout: 600_000 };
-const LONG = process.env.FAULTLINE_LONG !== undefined;
 
 /** No jobs and no readers: only the nodes run. */
 const QUIET: KnobValues = { 'nodes.everyMs': 600_000, 'web.ratePerSec': 0 };
@@ -46,7 +46,7 @@ describe('the lab at rest', BUSY, () => {
 });
 
 describe('GT P-13: how long nobody leads after a crash', BUSY, () => {
-  const CRASHES = LONG ? 5_000 : 400;
+  const CRASHES = isLong ? 5_000 : 400;
 
   /**
    * Time from a crash of the leader, at a random moment between two renewals, until another node leads, in seconds.
@@ -100,7 +100,7 @@ describe('GT P-13: how long nobody leads after a crash', BUSY, () => {
 });
 
 describe('at most one node believes to lead', BUSY, () => {
-  const SEEDS = LONG ? 5_000 : 200;
+  const SEEDS = isLong ? 5_000 : 200;
   const faults = [
     '8s..15s pause n1',
     '8s..15s cut n1<->store',
@@ -128,7 +128,7 @@ describe('at most one node believes to lead', BUSY, () => {
     expect(splitIn(SEEDS, 0.81)).toBe(0);
   });
 
-  it('and two do when they run further apart, or when a leader waits to be told', { tags: 'slow' }, () => {
+  it('and two do when they run further apart, or when a leader waits to be told @slow', () => {
     expect(splitIn(140, 0.6)).toBeGreaterThan(3);
     expect(splitIn(140, 1, { 'nodes.ignoresClock': true })).toBeGreaterThan(3);
   });

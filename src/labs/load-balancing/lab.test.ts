@@ -146,8 +146,7 @@ describe('load as old as the last probe', BUSY, () => {
     }).mean('responseTimeMs', 10, 120);
 
   it.each([2, 3, 5])(
-    'of up to %i service times makes least connections worse than two choices',
-    { tags: 'slow' },
+    'of up to %i service times makes least connections worse than two choices @slow',
     (times) => {
       const knobs = { 'lb.probeIntervalMs': times * 100, 'lb.probeTimeoutMs': times * 100 };
       for (const seed of SEEDS) {

@@ -1,9 +1,9 @@
+// @slow
 /**
  * The lab's preset *theory* against GT LB-1: mean time in system on ten equal servers with one worker each, Poisson
  * arrivals and exponential service of mean 1 s. Tolerance as in GT 0.2: 3 % or four standard errors, from 20 batches
  * after a tenth of warm-up.
  * Source of LB-1: computed.
- * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
@@ -111,7 +111,7 @@ describe('GT LB-1', { timeout: 300_000 }, () => {
     expectMet(centralQueue);
   });
 
-  it.runIf(isLong)('orders the strategies at load 0.9', () => {
+  it('orders the strategies at load 0.9 @long', () => {
     const order = ['leastConnections', 'powerOfTwo', 'roundRobin', 'random'];
     const ordered = order.flatMap((name) =>
       rows.filter(({ strategy, load }) => strategy === name && load === 0.9),

@@ -3,6 +3,7 @@
  * to the end.
  */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import type { Input } from '../../kernel/shared/input';
 import { invariantStatuses } from '../../kernel/invariants/invariant';
 import type { Model } from '../../kernel/model';
@@ -203,7 +204,7 @@ function menuFor(model: Model, faults: RegExp): FaultMenu {
     .filter((family) => family.length > 0);
 }
 
-const SEEDS = process.env.FAULTLINE_LONG === undefined ? 20 : 1_000;
+const SEEDS = isLong ? 1_000 : 20;
 
 describe('random faults', { timeout: 1_200_000 }, () => {
   it.each(FIELDS)(`${SEEDS} seeds: $title`, ({ faults, knobs }) => {

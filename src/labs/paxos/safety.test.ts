@@ -28,7 +28,7 @@ it.each([
   ['takesAnyValue', true],
   ['forgetsVotes', true],
   ['voteQuorum', 1],
-])('such schedules find the mistake %s', { ...PATIENT, tags: 'slow' }, (param, value) => {
+])('such schedules find the mistake %s @slow', PATIENT, (param, value) => {
   const found = troubleIn({ ...plan, settings: [{ ...THREE, [`servers.${param}`]: value }] }, 1_000);
   expect(found.join()).toContain('Two values were chosen');
 });

@@ -39,6 +39,6 @@ it.each([
   ['a second liar', { ...TWO_FACED, 'r2.behaviour': 'accomplice' }],
   ['forgotten certificates', { ...HASTY, 'replicas.forgetsPrepared': true }],
   ['execution when prepared', { ...HASTY, 'replicas.executesPrepared': true }],
-])('such schedules find the impact of %s', { ...PATIENT, tags: 'slow' }, (_name, knobs) => {
+])('such schedules find the impact of %s @slow', PATIENT, (_name, knobs) => {
   expect(troubleIn({ ...plan, settings: [knobs] }, 1_000).join()).toContain('Two honest replicas differ');
 });

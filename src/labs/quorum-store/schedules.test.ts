@@ -3,6 +3,7 @@
  * answers to clients.
  */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { invariantStatuses } from '../../kernel/invariants/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random/random';
 import { Simulation } from '../../kernel/simulation';
@@ -13,7 +14,7 @@ import { builtIn } from '../../scenario/model/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 
-const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 30 : 1_000;
+const SCHEDULES = isLong ? 1_000 : 30;
 const END_SEC = 7;
 const NODES = ['s1', 's2', 's3', 's4', 's5'];
 const CLIENTS = ['c1', 'c2'];

@@ -92,21 +92,17 @@ describe('the autoscaler', BUSY, () => {
   };
   const inputs = ['10s spike clients 2x 15s'];
 
-  it(
-    'oscillates with too short a cool-down and with no other, on average over other seeds than the experiment’s',
-    { tags: 'slow' },
-    () => {
-      const seeds = [5, 6, 7, 8, 9];
-      const [none, enough] = [0, 16_000].map((coolDownMs) => {
-        const runs = seeds.map((seed) =>
-          view(180, { seed, inputs, knobs: { ...knobs, 'autoscaler.coolDownMs': coolDownMs } }),
-        );
-        return runs.reduce((sum, run) => sum + run.count('autoscaler.changes', 60, 180), 0) / seeds.length;
-      });
-      expect(none).toBeGreaterThan(15);
-      expect(enough).toBeLessThan(none / 3);
-    },
-  );
+  it('oscillates with too short a cool-down and with no other, on average over other seeds than the experiment’s @slow', () => {
+    const seeds = [5, 6, 7, 8, 9];
+    const [none, enough] = [0, 16_000].map((coolDownMs) => {
+      const runs = seeds.map((seed) =>
+        view(180, { seed, inputs, knobs: { ...knobs, 'autoscaler.coolDownMs': coolDownMs } }),
+      );
+      return runs.reduce((sum, run) => sum + run.count('autoscaler.changes', 60, 180), 0) / seeds.length;
+    });
+    expect(none).toBeGreaterThan(15);
+    expect(enough).toBeLessThan(none / 3);
+  });
 
   it('brings servers to where they are as busy as they should be', () => {
     const run = view(120, { knobs: { 'clients.ratePerSec': 32 } });

@@ -135,7 +135,7 @@ describe('an instance that deregisters', BUSY, () => {
     expect(Math.max(...failures(6000 + 3 * DELAY_MS + 300, 30))).toBe(0);
   });
 
-  it('and stops at once fails about rate ÷ n × (cache + fetch) ÷ 2', { tags: 'slow' }, () => {
+  it('and stops at once fails about rate ÷ n × (cache + fetch) ÷ 2 @slow', () => {
     const expected = ((30 / 3) * (3 + 3)) / 2;
     // The standard error of this mean is 1.1, and the delays add 2.
     expect(Math.abs(mean(failures(0, 120)) - expected)).toBeLessThan(5);

@@ -1,5 +1,6 @@
 /** An experiment credits the right cause: its claim fails without that cause, and holds with any seed. */
 import { expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random/random';
 import { judgeExperiment } from '../../run/grading/experiment';
 import { runViewOf } from '../../run/metrics/view';
@@ -9,7 +10,6 @@ import { sharedRun } from './experiments';
 import { placesOfKnob } from './knobs';
 import type { OpenedLab } from './open-lab';
 
-const LONG = process.env.FAULTLINE_LONG !== undefined;
 /** Each experiment is judged with its own seed and with these later ones. */
 const OTHER_SEEDS = [1, 2, 3, 4];
 
@@ -30,7 +30,7 @@ function withoutCauses(lab: Lab, experiment: Experiment): [without: string, Expe
 
 /** All experiments in the long test, and otherwise one that is drawn by the name of the lab. */
 function sampleOf({ id, lab: { experiments } }: OpenedLab): readonly Experiment[] {
-  if (LONG) return experiments;
+  if (isLong) return experiments;
   const streams = createStreams();
   const offset = streamOffset(streams, 1, id);
   return [experiments[nextBelow(streams.words, offset, experiments.length)]];
@@ -56,16 +56,13 @@ export function testCauses(opened: OpenedLab): void {
     }
   });
 
-  it.runIf(LONG).each(lab.experiments)(
-    '$id holds with five seeds, or says that it needs its own',
-    (experiment) => {
-      const { seed = lab.scenario.seed, needsSeed } = experiment;
-      const failures = OTHER_SEEDS.flatMap((more) => {
-        const { held, says } = judgeExperiment(builtIn, lab, { ...experiment, seed: seed + more }, claims);
-        return held ? [] : [`Seed ${seed + more}: ${says}`];
-      });
-      if (needsSeed === undefined) expect(failures).toEqual([]);
-      else expect(failures, 'It holds with all five seeds, so it does not need its own.').not.toEqual([]);
-    },
-  );
+  it.each(lab.experiments)('$id holds with five seeds, or says that it needs its own @long', (experiment) => {
+    const { seed = lab.scenario.seed, needsSeed } = experiment;
+    const failures = OTHER_SEEDS.flatMap((more) => {
+      const { held, says } = judgeExperiment(builtIn, lab, { ...experiment, seed: seed + more }, claims);
+      return held ? [] : [`Seed ${seed + more}: ${says}`];
+    });
+    if (needsSeed === undefined) expect(failures).toEqual([]);
+    else expect(failures, 'It holds with all five seeds, so it does not need its own.').not.toEqual([]);
+  });
 }

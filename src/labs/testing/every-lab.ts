@@ -53,7 +53,7 @@ import {
 import { testRandomUse } from './random-use';
 import { linksOf, partsOf, slowMessagesOf, STORY_PARTS, wordCount } from './story';
 import { testWhy } from './why';
-import { everyNth } from './sample';
+import { everyNth } from '../../kernel/testing/effort';
 import { applyEditedLog } from '../../run/steering/apply-edited-log';
 
 /** Runs take long on a busy machine. */

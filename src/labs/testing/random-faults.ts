@@ -1,4 +1,5 @@
 /** Random schedules for the labs of consensus: bad links all the time, and the faults of a search on top. */
+import { isLong } from '../../kernel/testing/effort';
 import { invariantStatuses } from '../../kernel/invariants/invariant';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
@@ -10,7 +11,7 @@ import { experimentSetup } from '../../scenario/lab/experiment';
 import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/lab/types';
 
-export const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 250 : 20_000;
+export const SCHEDULES = isLong ? 20_000 : 250;
 
 export interface Schedules {
   lab: Lab;

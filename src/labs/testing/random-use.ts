@@ -1,6 +1,7 @@
 /** Tests random combinations of knobs, faults and changes of knobs during the run. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import { LATENCY_KNOB } from '../../scenario/model/link-settings';
@@ -9,7 +10,7 @@ import { extremesOf } from './knobs';
 import type { OpenedLab } from './open-lab';
 import { problemsOf, sessionOf, type RunParts } from './runs';
 
-const RUNS = process.env.FAULTLINE_LONG === undefined ? 3 : 300;
+const RUNS = isLong ? 300 : 3;
 const UNTIL_SEC = 10;
 /** Some knobs create very much traffic. So a run ends after this many events at the latest. */
 const EVENTS = 50_000;

@@ -6,7 +6,7 @@ import { traceRows, type TraceRow } from '../../run/trace/rows';
 import type { Session } from '../../run/session';
 import type { OpenedLab } from './open-lab';
 import { runFor, sessionOf } from './runs';
-import { everyNth } from './sample';
+import { everyNth } from '../../kernel/testing/effort';
 
 function rowsOf({ model, recorder }: Session): TraceRow[] {
   if (!recorder) throw new Error('The session keeps no trace.');

@@ -153,7 +153,7 @@ describe('GT M-2: the cache is lost', { timeout: 120_000 }, () => {
     expectNear(lose(perSec, ONE_LOAD_FILLS_ALWAYS, 40).recoverySec, recoverySec);
   });
 
-  it('2800 a second, at most 250 waiting: degraded, and alive', { tags: 'slow' }, () => {
+  it('2800 a second, at most 250 waiting: degraded, and alive @slow', () => {
     const { after } = lose(2800, SHORT_QUEUE, 50, true);
     expectNear(after.hitRatio, 0.835);
     expectNear(after.answered, 2633);

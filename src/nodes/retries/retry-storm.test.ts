@@ -1,10 +1,10 @@
+// @slow
 /**
  * GT M-1, GT 10.2: clients with retries, and a server that stalls for a while. The example of Bronson et al.,
  * *Metastable Failures in Distributed Systems*: 300 requests per second, a timeout of 1 s, and one immediate retry.
  * Sources:
  * - 10.2: computed; budget and throttle published in Beyer et al., *Site Reliability Engineering*, 2016.
  * - M-1: scenario published in Bronson et al., HotOS 2021; times computed.
- * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../kernel/shared/params';

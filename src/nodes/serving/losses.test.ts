@@ -1,3 +1,4 @@
+// @slow
 /**
  * Tests systems that lose requests, closed systems, and identities that hold in every run.
  * Sources:
@@ -5,7 +6,6 @@
  * - INV-2, INV-3: follows from the definition.
  * - Q-4: computed.
  * - Q-5: computed; mean value analysis.
- * @module-tag slow
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @slow
 /**
  * Compares the service and the traffic source with queueing theory.
  * Sources:
@@ -5,7 +6,6 @@
  * - KAV-9: computed; D. V. Lindley's recursion.
  * - KAV-10, Q-1, Q-2: computed.
  * - Q-3: computed; formula of Pollaczek and Khinchine.
- * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { createModel, type ModelLink } from '../../kernel/model';

@@ -1,3 +1,4 @@
+// @quick
 import init from 'sql.js';
 import { expect, it } from 'vitest';
 import { cityOf, friendsOf, ordersOf, PEOPLE } from './data';

@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import { authorise, grants, permissionOf, roleOf } from './index';
 

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { createLoaders, dispatch, fill, load, type Load, type LoaderSettings } from './index';
 

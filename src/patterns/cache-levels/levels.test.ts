@@ -1,3 +1,4 @@
+// @quick
 /** Rules of SPEC.md, and the hit ratios of two levels: GT C-4g. */
 import { describe, expect, it } from 'vitest';
 import { sampleZipf, zipfTable } from '../../kernel/random/distributions';

@@ -1,3 +1,4 @@
+// @slow
 /**
  * Hit counts and hit ratios of GT section 5: exact on generated traces, within a tolerance for random reads.
  * Sources:
@@ -6,7 +7,6 @@
  * - C-3: computed.
  * - C-4h: follows from the definition.
  * - C-5: computed; the rows of SYN by two independent programs; the traces are generated in the test.
- * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { sampleZipf, zipfTable } from '../../kernel/random/distributions';
@@ -237,7 +237,7 @@ describe('GT C-1/C-2: independent reads by popularity', () => {
 
 const LONG = { timeout: 300_000 };
 
-describe.runIf(process.env.FAULTLINE_LONG !== undefined)('GT C-1/C-2: the whole table', LONG, () => {
+describe('GT C-1/C-2: the whole table @long', LONG, () => {
   it.each([
     [1000, 0.8, 50, 0.2616, 0.2267, 0.4213],
     [1000, 0.8, 100, 0.3778, 0.3337, 0.5258],

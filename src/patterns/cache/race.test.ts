@@ -1,3 +1,4 @@
+// @quick
 /** Races of all rules, the optimum, and the highest possible number of hits. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @quick
 /** Compares every eviction rule with a simple reference cache that sorts a plain list, over random operations. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

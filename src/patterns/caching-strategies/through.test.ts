@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { createCache, lease, lookup, peek, remove, store, type CacheState } from '../cache/index';
 import { isDueForRefresh, letIn, settle, type DatabaseRequest, type StepResult, type Versioned } from '.';

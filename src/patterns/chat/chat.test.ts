@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import { backoffUs } from '../retrying/index';
 import { reconnectAtUs } from './reconnect';

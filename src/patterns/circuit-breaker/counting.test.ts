@@ -1,3 +1,4 @@
+// @quick
 /** How opossum counts: calls at their start, in a window that outlasts the open state. */
 import { describe, expect, it } from 'vitest';
 import { BREAKER_PRESETS, changeSettings, createBreaker, endMode, reset, viewBreaker } from './index';

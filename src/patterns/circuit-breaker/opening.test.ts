@@ -1,3 +1,4 @@
+// @quick
 /**
  * The call at which a breaker opens: the table of GT CB-1 (11.3), with one call at a time within one window.
  * Source of CB-1: defaults published in documentation and source of resilience4j, Polly v8 and opossum; the rest

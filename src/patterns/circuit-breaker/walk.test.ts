@@ -1,3 +1,4 @@
+// @quick
 /**
  * Random sequences of calls and events. After each step the breaker is compared with a simple reference that keeps
  * every result.

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { changeLimits, createLimit, learn, letsIn, type LimitSettings } from './index';
 

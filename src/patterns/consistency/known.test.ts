@@ -1,3 +1,4 @@
+// @quick
 /**
  * Histories from textbooks and papers, with the guarantees that they are known to break.
  * Source of the histories: scenarios published in Terry et al., *Session Guarantees for Weakly Consistent Replicated

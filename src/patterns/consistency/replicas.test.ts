@@ -1,3 +1,4 @@
+// @quick
 /** Copies and tokens in small worlds without a network, with random orders of events. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

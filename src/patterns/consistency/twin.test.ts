@@ -1,3 +1,4 @@
+// @quick
 /** Compares the checkers with simple reference checkers that try all orders and all chains, on small histories. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

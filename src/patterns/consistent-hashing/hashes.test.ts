@@ -1,3 +1,4 @@
+// @quick
 /**
  * Sources:
  * - KAV-5: published and computed again; test vectors of Fowler, Noll and Vo.

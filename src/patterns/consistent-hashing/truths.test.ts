@@ -1,3 +1,4 @@
+// @slow
 /**
  * Published and computed values: GT H-1, H-3, H-4 and H-5.
  * Sources:
@@ -7,7 +8,6 @@
  * - H-3, H-4: computed.
  * - H-5: computed; two of the eleven figures lie below what must overflow by the law of the arcs, which is tested in
  *   their place.
- * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { isLong, samples } from '../../kernel/testing/effort';

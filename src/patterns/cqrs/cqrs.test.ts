@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { append, createEventStore, type DomainEvent, type StoredEvent } from '../event-sourcing/index';
 import {

@@ -1,3 +1,4 @@
+// @quick
 /** Source of ES-1: follows from the definition. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { confirm, resume, takeBatch, withSpreads, writerOf, writesIn, type FanOutJob } from './backlog';
 import { append, feedOf, type Feeds } from './feeds';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { nextState } from '../machine/index';
 import { differences } from '../machine/testing/same-steps';

@@ -1,3 +1,4 @@
+// @quick
 /** Source of 14.3: computed; the birthday problem. */
 import { describe, expect, it } from 'vitest';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random/random';

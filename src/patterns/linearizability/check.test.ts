@@ -1,3 +1,4 @@
+// @quick
 /** Tests the details of each verdict, and the behaviour of models that no recorded history covers. */
 import { describe, expect, it } from 'vitest';
 import { findNonPlainData } from '../../kernel/plain';

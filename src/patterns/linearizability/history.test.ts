@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { checkHistory, registerModel, type RegisterCommand } from '.';
 import { createHistory, recordCall, recordReturn } from './testing/history';

@@ -1,3 +1,4 @@
+// @quick
 /** Histories with known verdicts: 52 of a real etcd cluster, and unit tests of other checkers. */
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '.';

@@ -1,3 +1,4 @@
+// @quick
 /** Compares the check of a growing history in parts with the check of the whole history. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

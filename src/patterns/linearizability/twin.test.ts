@@ -1,3 +1,4 @@
+// @quick
 /** Compares the checker with a simple reference, and with histories that are known to be possible. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

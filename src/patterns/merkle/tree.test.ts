@@ -1,3 +1,4 @@
+// @quick
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { childrenOf, createTree, DEPTH, differing, digestsOf, FAN_OUT, leafOf, LEAVES, type Tree } from '.';

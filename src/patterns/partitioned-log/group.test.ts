@@ -1,3 +1,4 @@
+// @quick
 /**
  * Sources:
  * - KF-1: follows from the definition.

@@ -13,7 +13,7 @@ describe('all states', { timeout: 600_000 }, () => {
     expect(explore(TWO_BALLOTS)).toEqual({ states: 2958, isSafe: true });
   });
 
-  it.runIf(process.env.FAULTLINE_LONG)('GT P-6: so do three ballots', () => {
+  it('GT P-6: so do three ballots @long', () => {
     expect(explore(THREE_BALLOTS)).toEqual({ states: 5335, isSafe: true });
   });
 
@@ -22,7 +22,7 @@ describe('all states', { timeout: 600_000 }, () => {
     [{ forgetsPromise: true }, TWO_BALLOTS],
     [{ promiseQuorum: 1 }, TWO_BALLOTS],
     [{ takesAnyValue: true }, THREE_BALLOTS],
-  ])('with %o they include an unsafe one', { tags: 'slow' }, (settings, bounds) => {
+  ])('with %o they include an unsafe one @slow', (settings, bounds) => {
     expect(explore({ ...bounds, settings }).isSafe).toBe(false);
   });
 

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { differences } from '../machine/testing/same-steps';
 import { countReply, createReplica, emptyDisk, handle, repliesNeeded } from './index';

@@ -1,10 +1,10 @@
+// @slow
 /**
  * GT K-1 and K-2: the probability of stale reads without repairs, when one client writes at a time.
  * Sources:
  * - K-1: published and computed again; Bailis et al., *Probabilistically Bounded Staleness for Practical Partial
  *   Quorums*, VLDB 2012.
  * - K-2: published and computed again; the same paper; an independent simulation.
- * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import {

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import type { Operation } from './index';
 import { Cluster, ids } from './testing/cluster';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { lastIndex, type RaftSettings } from './index';
 import { Cluster, ids, type Flying } from './testing/cluster';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { createServer, handle } from './index';
 import { Cluster, ids, SETTINGS } from './testing/cluster';

@@ -1,3 +1,4 @@
+// @quick
 /** Examples from the paper and the dissertation, step by step. */
 import { describe, expect, it } from 'vitest';
 import { quorumOf } from './index';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { differences, withFacts } from '../machine/testing/same-steps';
 import { roleChart } from './index';

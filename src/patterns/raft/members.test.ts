@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { changeProblem } from './index';
 import { Cluster, ids } from './testing/cluster';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { quorumOf, reachedByMajority } from './index';
 import { randomOf, meanOf, errorOf } from './testing/elections';

@@ -1,3 +1,4 @@
+// @quick
 /** The shown functions write some rules out. These tests tie them to the other places that apply the same rule. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

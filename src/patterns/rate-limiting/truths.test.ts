@@ -1,10 +1,10 @@
+// @slow
 /**
  * Published and computed numbers.
  * Sources:
  * - L-1 to L-7, L-9: computed; L-7 published in Cloudflare, *How we built rate limiting capable of scaling to millions
  *   of domains*, 2017.
  * - L-10: computed.
- * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { createStreams, nextExponential, streamOffset } from '../../kernel/random/random';

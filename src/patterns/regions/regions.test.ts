@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import { createCopy } from '../consistency/index';
 import { applyNext, createReplicaStore, write } from '../replication/index';

@@ -1,3 +1,4 @@
+// @quick
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { STATUSES, type Status } from '../../kernel/network/message';

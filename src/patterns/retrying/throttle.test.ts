@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { createStreams, nextExponential, nextUniform, streamOffset } from '../../kernel/random/random';
 import { countAccept, countRequest, createThrottle, holdBackRatio } from './index';

@@ -1,3 +1,4 @@
+// @quick
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { appendToLog, createLog } from '../../kernel/plain';

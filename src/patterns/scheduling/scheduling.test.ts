@@ -1,3 +1,4 @@
+// @quick
 /** Source of JS-1: computed; the zone is checked against the IANA time zone database. */
 import { describe, expect, it } from 'vitest';
 import {

@@ -1,3 +1,4 @@
+// @quick
 /**
  * Tests the move of keys in a network in which messages arrive late, twice, in any order or never, while clients
  * write. Unanswered requests are repeated.

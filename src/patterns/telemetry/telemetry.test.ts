@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { countRequest, createCounts, type Counts } from './buckets';
 import { formatTraceparent, idOf, traceIdFraction, parseTraceparent } from './context';

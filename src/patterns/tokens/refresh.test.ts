@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import { detectReuse, redeemRefreshToken, rotateRefreshToken, type RefreshGrants } from './refresh';
 

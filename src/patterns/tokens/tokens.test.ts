@@ -1,3 +1,4 @@
+// @quick
 import fc from 'fast-check';
 import { base64url, jwtVerify, SignJWT, UnsecuredJWT } from 'jose';
 import { describe, expect, it } from 'vitest';

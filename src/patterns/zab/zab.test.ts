@@ -1,3 +1,4 @@
+// @quick
 /** Single servers under messages that random schedules seldom make. The lab's tests run whole clusters. */
 import { describe, expect, it } from 'vitest';
 import { differences, withFacts } from '../machine/testing/same-steps';

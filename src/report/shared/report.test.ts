@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { cohortsBetween } from '../../kernel/metrics/request-cohorts';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
@@ -173,9 +174,8 @@ describe('other systems', BUSY, () => {
   });
 });
 
-it.each(testedLabs.map(({ id }) => id))('%s gets a report', { ...BUSY, tags: 'slow' }, async (id) => {
+it.each(testedLabs.map(({ id }) => id))('%s gets a report @slow', BUSY, async (id) => {
   const { scenario, invariants } = (await openLab(id)).lab;
-  const isLong = process.env.FAULTLINE_LONG !== undefined;
   const plan = planOf(scenario, isLong ? { invariants } : {});
   const whole = inThreadRunner(plan);
   // In CI each run is short, perhaps too short to show a recovery, and the budget allows one seed.

@@ -1,6 +1,7 @@
 /** A report names every component that it did not break. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { drawings } from '../../builder/testing/random';
 import { part, systemOf } from '../../labs/testing/own-system';
 import { cardsOf } from '../../scenario/cards/cards';
@@ -48,7 +49,7 @@ it('neither breaks nor names a node that only another variant uses', async () =>
 }, 60_000);
 
 it('names all components of a random drawing before the first fault', async () => {
-  for (const scenario of fc.sample(drawings, { numRuns: process.env.FAULTLINE_LONG ? 200 : 10, seed: 1 })) {
+  for (const scenario of fc.sample(drawings, { numRuns: isLong ? 200 : 10, seed: 1 })) {
     const survey = await inThreadRunner(planOf(scenario))({
       does: 'survey',
       fromUs: 0,

@@ -42,7 +42,7 @@ describe('the code of a run', () => {
     expect(explainLatest(storm(1), [spend])).toBeNull();
   });
 
-  it('is counted as often as the search finds it, call after call', { tags: 'slow' }, () => {
+  it('is counted as often as the search finds it, call after call @slow', () => {
     const [counted, searched] = [storm(5), storm(5)];
     countBranches(counted, counted.playheadUs, keys, 0);
     let calls = 0;

@@ -9,10 +9,9 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { build } from 'vite';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { isLong } from '../../kernel/testing/effort';
+import { everyNth, isLong } from '../../kernel/testing/effort';
 import { examplesOf, shownFunctionsOf } from '../../labs/testing/lit-code';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
-import { everyNth } from '../../labs/testing/sample';
 import { lineAt, litListing, type ListedLine } from '../shared/listing';
 import type { Coverage, CoverageJob } from './testing/v8-coverage';
 

@@ -9,7 +9,7 @@ import { machinesOf } from '../cards/summaries';
 import { GoalJudge } from './goal';
 import { suggestQuestions } from './questions';
 import { runToCompletion, findCorrectAnswers, visitStops } from './run-guide';
-import { everyNth } from '../../labs/testing/sample';
+import { everyNth } from '../../kernel/testing/effort';
 import { testedLabs } from '../../labs/testing/open-lab';
 
 const NO_FAILURE = { says: 'requests failed', metric: '*', stat: 'failed', atMost: 0 } as const;

@@ -59,7 +59,7 @@ describe('checkpoints', () => {
     expect(said / taken).toBeLessThan(1.25);
   });
 
-  it('say honestly what many records take', { tags: 'slow' }, () => {
+  it('say honestly what many records take @slow', () => {
     const records = new Map(Array.from({ length: 200_000 }, (_, i) => [i, { atUs: i / 8, items: [i] }]));
     const [first, ...others] = world.nodes;
     const large = { ...world, nodes: [{ ...first, state: { records } }, ...others] };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { freePlays, labsForLaws } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
-import { everyNth } from '../../labs/testing/sample';
+import { everyNth } from '../../kernel/testing/effort';
 import { PLAIN_GRID, scopeOf } from '../../scenario/lab/signals';
 import { balancing, openSession } from '../testing/sessions';
 import { lastWindow, signalsIn, signalsNow, type MeasuredRun } from './signals';

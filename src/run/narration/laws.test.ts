@@ -1,10 +1,11 @@
+// @slow
 /**
  * The line on random drawings with random faults: its numbers are the run's, it tells an outage whole, and names what
  * was drawn.
- * @module-tag slow
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { cardOf, cardsOf, groupOf } from '../../scenario/cards/cards';
 import { setParam } from '../../builder/edits';
 import { made } from '../../builder/testing/draw';
@@ -23,7 +24,7 @@ import { isCause } from './ranking';
 import { textOf } from '../shared/narration-parts';
 import { askedIn, wrongFigures, type NarrationSample } from './testing/figures';
 
-const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;
+const numRuns = isLong ? 2000 : 100;
 const LOOKS_SEC = [3, 5.5, 6.5, 9.5, 12];
 const ON_NODES = ['crash #', 'kill #', 'pause #', 'isolate #', 'slow # 5', 'slow # 30'];
 const ON_LINKS = ['cut #', 'loss # 0.02', 'loss # 0.3', 'latency # 400ms'];

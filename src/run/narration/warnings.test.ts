@@ -1,6 +1,7 @@
 /** Only what was drawn is named: the law, for warnings and refusals. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { cardsOf, changed, groupOf, hasHelpers } from '../../scenario/cards/cards';
 import { check } from '../../builder/check';
 import { setParam } from '../../builder/edits';
@@ -17,7 +18,7 @@ import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { warningsOf } from './warnings';
 
-const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;
+const numRuns = isLong ? 2000 : 100;
 const UNDRAWN = /\w-(replicas|shards|witness|planner)\b|\b(router|witness|planner)\b/;
 
 const warnings = (scenario: Scenario): string[] => warningsOf(scenario, buildModel(kinds, scenario));

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { buildModel, ScenarioProblem } from '../model/build';
 import { placedInFile, readFile, sizeProblem } from './file';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { labWith } from './fitted';
 import type { Lab } from './types';

@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import type { Experiment, Lab } from './types';
 import { mainKnobs } from './main-knobs';

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { foundSentence, notFoundSentence, outcomesOf, untilUsOf, type Outcome } from './outcome';
 

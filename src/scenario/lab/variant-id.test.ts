@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
 import { labsWithVariants } from '../../labs/testing/variants';

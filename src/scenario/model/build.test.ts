@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../labs/load-balancing/lab';
 import { applyKnobs, buildModel, ScenarioProblem } from './build';

@@ -1,3 +1,4 @@
+// @quick
 import { expect, it } from 'vitest';
 import { tinyKind } from '../../kernel/testing/tiny';
 import { US_PER_S } from '../../kernel/shared/time';

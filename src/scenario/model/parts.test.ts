@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it, vi } from 'vitest';
 import { invariantIds, invariants } from '../../nodes/invariants';
 import { kindNames, nodeKinds } from '../../nodes/index';

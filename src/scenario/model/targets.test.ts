@@ -1,3 +1,4 @@
+// @quick
 import { beforeAll, expect, it } from 'vitest';
 import { draw } from '../../builder/testing/draw';
 import { buildModel } from './build';

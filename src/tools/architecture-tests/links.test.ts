@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { filesBelow } from '../scripts/suites.mjs';
+import { filesBelow } from '../scripts/files.mjs';
 import { INDEX } from '../vite-plugins/stories/manual/paths';
 import { linksOf, readPage, readPages, ROOT, type Page } from '../vite-plugins/stories/manual/read';
 import { elementsIn, HEADINGS } from '../vite-plugins/stories/manual/tree';

@@ -1,7 +1,5 @@
-/**
- * Each case of the benchmark runs once and small. A case throws when its result is wrong; no time is judged.
- * @module-tag slow
- */
+// @slow
+/** Each case of the benchmark runs once and small. A case throws when its result is wrong; no time is judged. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { labPace } from './lab-case';
 import { size } from './measure';

@@ -41,8 +41,11 @@ else if (changed.length > 0) {
   const env = /** @type {Record<string, string>} */ (labs === null ? {} : { FAULTLINE_LABS: labs.join() });
   if (code.length > 0) await types().then(() => lint(code));
   if (there.length > 0) await format(there);
-  await Promise.all([browser.length > 0 && build(), unit.length > 0 && unitTests(unit, { env })]);
+  await Promise.all([
+    browser.length > 0 && build(),
+    unit.length > 0 && unitTests({ files: unit, titles: '' }, { env }),
+  ]);
   if (browser.some((file) => file.startsWith('e2e/engines/'))) await ensureEngines();
-  if (browser.length > 0) await browserTests([...browser, '--pass-with-no-tests'], env);
+  if (browser.length > 0) await browserTests({ files: browser, titles: '' }, { env });
   close();
 }

@@ -7,7 +7,12 @@ import { join } from 'node:path';
 import { ensureBrowser } from './browser.mjs';
 import { buildProblem, newestMs, root } from './build.mjs';
 import { checkWritable, Failure, reasonIn } from './failure.mjs';
+import { isBrowserTest, isUnitTest } from './files.mjs';
 import { isUnfinished, UNFINISHED } from './finish.mjs';
+import { narrow } from './tiers.mjs';
+
+/** @typedef {import('./tiers.mjs').Selection} Selection */
+/** @typedef {{ env?: Record<string, string>, reporter?: string }} TestOptions */
 
 /** The port of `playwright.config.ts`. */
 const PORT = 4173;
@@ -148,21 +153,22 @@ export async function build(drawsStories = true) {
 }
 
 /**
- * @param {string[]} files
- * @param {{ env?: Record<string, string>, filter?: string }} how
+ * @param {Selection} selection
+ * @param {TestOptions} options
  */
-export async function unitTests(files, { env = {}, filter } = {}) {
+export async function unitTests({ files, titles }, { env = {}, reporter = 'dot' } = {}) {
   const [list, report] = [join(reports, 'files.json'), join(reports, 'unit.json')];
   // Too many for a command line on Windows.
   writeFileSync(list, JSON.stringify(files));
   // A test over all labs is empty when the changes reach no lab, and a shard may get no file.
-  const empty = 'FAULTLINE_LABS' in env || shard.length > 0 ? ['--passWithNoTests'] : [];
+  const empty =
+    'FAULTLINE_LABS' in { ...process.env, ...env } || shard.length > 0 ? ['--passWithNoTests'] : [];
   const words = [
     'run',
     ...empty,
-    ...(filter === undefined ? [] : [filter]),
+    ...(titles === '' ? [] : [`--testNamePattern=${titles}`]),
     ...shard,
-    '--reporter=dot',
+    `--reporter=${reporter}`,
     '--reporter=json',
     `--outputFile.json=${report}`,
   ];
@@ -173,18 +179,6 @@ export async function unitTests(files, { env = {}, filter } = {}) {
       return { passed: numPassedTests, failed: numFailedTests };
     },
   );
-}
-
-/**
- * Runs the tests of memory apart. Test files share a process, so these would also measure what others have left behind.
- * @param {string[]} files
- * @param {Parameters<typeof unitTests>[1]} how
- */
-export async function unitAndMemoryTests(files, how) {
-  const ofMemory = files.filter((file) => file.endsWith('/memory.test.ts'));
-  const others = files.filter((file) => !ofMemory.includes(file));
-  await unitTests(others, how);
-  await unitTests(ofMemory, how);
 }
 
 /**
@@ -250,10 +244,10 @@ function flakyIn(suites) {
 
 /**
  * Tests the page that `build` has made.
- * @param {string[]} words which tests
- * @param {Record<string, string>} env
+ * @param {Selection} selection
+ * @param {TestOptions} options
  */
-export async function browserTests(words, env = {}) {
+export async function browserTests({ files, titles }, { env = {}, reporter = 'dot' } = {}) {
   if (hasBuildFailed) return;
   const missing = ensureBrowser();
   if (missing !== null) {
@@ -262,12 +256,14 @@ export async function browserTests(words, env = {}) {
     return;
   }
   const report = join(reports, 'browser.json');
+  // A test over all labs is empty when the changes reach no lab.
+  const words = [...files, '--pass-with-no-tests', ...(titles === '' ? [] : ['--grep', titles])];
   const port = await freePort(Number(env.PORT ?? process.env.PORT) || PORT);
   count(
     await run(
       'Browser tests',
       '@playwright/test/cli.js',
-      ['test', '--reporter=dot,json', ...shard, ...words],
+      ['test', `--reporter=${reporter},json`, ...shard, ...words],
       {
         env: { ...env, PORT: String(port), PLAYWRIGHT_JSON_OUTPUT_NAME: report, FAULTLINE_BUILT: '1' },
       },
@@ -278,6 +274,16 @@ export async function browserTests(words, env = {}) {
       return { passed: stats.expected + stats.flaky, failed: stats.unexpected };
     },
   );
+}
+
+/** @param {Selection[]} selections */
+export async function runUnitTests(selections) {
+  for (const selection of narrow(selections, isUnitTest)) await unitTests(selection);
+}
+
+/** @param {Selection[]} selections */
+export async function runBrowserTests(selections) {
+  for (const selection of narrow(selections, isBrowserTest)) await browserTests(selection);
 }
 
 /** Prints the closing line, and sets the exit code. */

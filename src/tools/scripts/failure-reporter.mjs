@@ -26,20 +26,25 @@ function toFailure(module, test, { message, diff, stacks }) {
   return { place, test, message, diff: typeof diff === 'string' ? diff : undefined };
 }
 
+/** @param {import('vitest/node').TestModule} module */
+export function failuresOf(module) {
+  return [
+    ...[module, ...module.children.allSuites()].flatMap((suite) =>
+      suite.errors().map((error) => toFailure(module, '', error)),
+    ),
+    ...[...module.children.allTests('failed')].flatMap((test) =>
+      (test.result().errors ?? []).map((error) => toFailure(module, test.fullName, error)),
+    ),
+  ];
+}
+
 export default class FailureReporter {
   /**
    * @param {readonly import('vitest/node').TestModule[]} modules
    * @param {readonly import('vitest').SerializedError[]} unhandled
    */
   onTestRunEnd(modules, unhandled) {
-    const failures = modules.flatMap((module) => [
-      ...[module, ...module.children.allSuites()].flatMap((suite) =>
-        suite.errors().map((error) => toFailure(module, '', error)),
-      ),
-      ...[...module.children.allTests('failed')].flatMap((test) =>
-        (test.result().errors ?? []).map((error) => toFailure(module, test.fullName, error)),
-      ),
-    ]);
+    const failures = modules.flatMap(failuresOf);
     /** @type {TestReport} */
     const report = {
       passed: modules.flatMap((module) => [...module.children.allTests('passed')]).length,

@@ -32,7 +32,7 @@ if (canRun && own.length > 0) {
 if (canRun) {
   console.log('Running the tests over all labs…');
   // These files also test other things. A test over all labs has the id or the word "lab" in its name.
-  reports.push(await runQuietly(shared, ['--testNamePattern', `\\b(${id}|labs?)\\b`], env));
+  reports.push(await runQuietly(shared, ['--testNamePattern', `^(?!.*@long).*\\b(${id}|labs?)\\b`], env));
 }
 
 const failures = reports.flatMap((report) => report.failures);

@@ -98,7 +98,7 @@ describe('the list of tasks', () => {
   });
 });
 
-it('in a copy of the project, a new lab is complete', { tags: 'slow', timeout: 1_800_000 }, () => {
+it('in a copy of the project, a new lab is complete @slow', { timeout: 1_800_000 }, () => {
   const copy = mkdtempSync(join(tmpdir(), 'faultline-copy-'));
   onTestFinished(() => {
     rmSync(copy, { recursive: true, force: true });

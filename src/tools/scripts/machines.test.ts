@@ -98,8 +98,7 @@ onLinux('installing', () => {
   });
 
   it.each(['{ "packages": {} }', '{ "pack', null])(
-    'mends half an installation, whose list is %s',
-    { tags: 'slow' },
+    'mends half an installation, whose list is %s @slow',
     (list) => {
       put('node_modules/.package-lock.json', list ?? readFileSync(join(root, 'package-lock.json'), 'utf8'));
       expect(node(PREPARE).status).toBe(0);

@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { satisfies, subset } from 'semver';
 import { expect, it } from 'vitest';
+import { filesBelow } from './files.mjs';
 import { nodeProblem } from './prepare.mjs';
-import { filesBelow } from './suites.mjs';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const textOf = (file: string): string => readFileSync(join(ROOT, file), 'utf8');

@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { root } from './build.mjs';
+import { filesBelow, isTest } from './files.mjs';
 import { IMPORT, importsOf } from './imports.mjs';
-import { filesBelow } from './suites.mjs';
 
 const COMMENT = /^ *(\/\/|\/?\*).*/gm;
 const STRING = /'[^'\n]*'|`[^`]*`/g;
@@ -20,9 +20,6 @@ const GOES_THROUGH_LABS = /\b(labEntries|testedLabs|labsForLaws|systemIds)\b/;
 /** A test that goes through all kinds, or through other things that a lab or a kind adds to. */
 const GOES_THROUGH_ALL =
   /\b(nodeKinds\.(keys|values)|kindNames|invariantIds)\b|\.\.\.nodeKinds|of (labs|nodeKinds)\b|import\.meta\.glob|readdirSync/;
-const LONG_SWITCH = /\benv\b.{1,2}FAULTLINE_LONG\b/;
-const SLOW_UNIT_TAG = /@module-tag slow\b|\btags: .*'slow'/;
-const SLOW_BROWSER_TAG = / @slow['`]/;
 /** What all tests are run or built with. */
 const SETS_UP_ALL =
   /^([^/]+\.(json|ts|js|html)|src\/tools\/typescript\/.*|src\/tools\/vite-plugins\/(?!.*\.test\.).*|src\/.*\/testing\/setup\.ts)$/;
@@ -51,8 +48,6 @@ const STARTS = new Map([
 
 /** @param {string} file */
 const labOf = (file) => /^src\/labs\/(?!testing\/)([^/]+)\//.exec(file)?.[1];
-/** @param {string} file */
-const isTest = (file) => /\.(test|spec)\.tsx?$/.test(file);
 
 /**
  * For each file and each name, the files that depend on it.
@@ -83,26 +78,22 @@ function readProject() {
   return { there, texts: new Map(code.map((file) => [file, readFileSync(join(root, file), 'utf8')])) };
 }
 
-/**
- * The tests that match one of the patterns, by themselves or through an import.
- * @param {RegExp[]} patterns
- */
-function testsWith(...patterns) {
+/** @param {(file: string, text: string) => boolean} isSource @returns {string[]} the tests that are or import one */
+function testsUsing(isSource) {
   const { there, texts } = readProject();
   const users = usersOf(texts, new Set(there));
-  const readers = [...texts].flatMap(([file, text]) => (patterns.some((one) => one.test(text)) ? file : []));
-  const tests = [...spread(readers, (file) => users.get(file) ?? [])].filter(isTest).sort();
-  return {
-    unit: tests.filter((test) => test.startsWith('src/')),
-    browser: tests.filter((test) => test.startsWith('e2e/')),
-  };
+  const sources = [...texts].flatMap(([file, text]) => (isSource(file, text) ? file : []));
+  return [...spread(sources, (file) => users.get(file) ?? [])].filter(isTest).sort();
 }
 
-/** The tests that have the tag `slow` or read the switch of the long tests. */
-export const longTests = () => testsWith(LONG_SWITCH, SLOW_UNIT_TAG, SLOW_BROWSER_TAG);
+/**
+ * The tests whose code, or that of a module that they import, matches. A test runner would have to load all files.
+ * @param {RegExp} pattern
+ */
+export const testsWith = (pattern) => testsUsing((_file, text) => pattern.test(text.replace(COMMENT, '')));
 
-/** The files that have unit tests with the tag `slow`. Vitest would have to load all files to find them. */
-export const slowUnitTests = () => testsWith(SLOW_UNIT_TAG).unit;
+/** @param {string} module */
+export const testsImporting = (module) => testsUsing((file) => file === module);
 
 /**
  * The unit tests in the folder of a lab, and the files that have tests over all labs.

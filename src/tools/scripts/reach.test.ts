@@ -2,8 +2,8 @@
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { dependsOn } from './imports.mjs';
-import { longTests, reachedBy, slowUnitTests } from './reach.mjs';
-import { isQuick, unitFiles } from './suites.mjs';
+import { isUnitTest, testFiles } from './files.mjs';
+import { reachedBy } from './reach.mjs';
 
 describe('a change', () => {
   it('of an algorithm reaches its kinds, their labs, and the tests over all labs for those alone', () => {
@@ -39,7 +39,7 @@ describe('a change', () => {
 
   it('of the kernel reaches every lab, and one of the build every test', () => {
     expect(reachedBy(['src/kernel/events/queue.ts']).labs).toBeNull();
-    expect(reachedBy(['vite.config.ts']).unit.toSorted()).toEqual(unitFiles().toSorted());
+    expect(reachedBy(['vite.config.ts']).unit.toSorted()).toEqual(testFiles().filter(isUnitTest).toSorted());
   });
 
   it('of a page of the manual reaches the test of links', () => {
@@ -53,33 +53,7 @@ describe('a change', () => {
   });
 });
 
-it('npm test has kernel, patterns, formats, command line, library and golden runs', () => {
-  const folders = new Set(unitFiles().flatMap((file) => (isQuick(file) ? file.split('/')[1] : [])));
-  expect([...folders].sort()).toEqual(['cli', 'kernel', 'labs', 'library', 'patterns', 'scenario']);
-  expect(unitFiles().filter(isQuick)).toContain('src/labs/golden.test.ts');
-});
-
-it('the slow unit tests have the tag on their file, on a test, or under a condition', () => {
-  const files = slowUnitTests();
-  for (const name of ['cli/links', 'cli/sweep', 'exercises/task-rules'])
-    expect(files).toContain(`src/${name}.test.ts`);
-  expect(files).not.toContain('src/kernel/events/queue.test.ts');
-});
-
 it('the kinds are loaded only for a test that imports their registry, also through helpers', () => {
   const needsKinds = (name: string) => dependsOn(resolve(`src/${name}.test.ts`), ['src/nodes/index.ts']);
   expect(['kernel/shared/time', 'nodes/kinds', 'labs/saga/lab'].map(needsKinds)).toEqual([false, true, true]);
-});
-
-it('the long tests are those that read their switch, also through helpers, and those tagged as slow', () => {
-  const { unit, browser } = longTests();
-  const [direct, byImport, byHelper] = ['builder/laws', 'labs/lessons', 'labs/saga/lab'];
-  expect(unit).toEqual(
-    expect.arrayContaining([direct, byImport, byHelper].map((name) => `src/${name}.test.ts`)),
-  );
-  expect(unit).not.toContain('src/kernel/events/queue.test.ts');
-  expect(browser).toEqual(expect.arrayContaining(['e2e/stage.spec.ts', 'e2e/engines/labs.spec.ts']));
-  expect(unit).toEqual(expect.arrayContaining(['src/cli/links.test.ts', 'src/cli/sweep.test.ts']));
-  expect(browser).toContain('e2e/time.spec.ts');
-  expect(browser).not.toContain('e2e/builder.spec.ts');
 });

@@ -14,12 +14,6 @@ export function readShard(words, takenByNpm) {
   const match = /^--shard[ =](([1-9]\d?)\/([1-9]\d?))$/.exec(typed);
   if (match !== null && Number(match[2]) <= Number(match[3])) return match[1];
   throw new Failure(
-    `This command takes only --shard with one of at most 99 parts, such as --shard 2/3, not "${typed}".`,
+    `This command takes --list, paths that begin with src or e2e, and --shard with one of at most 99 parts, such as --shard 2/3, not "${typed}".`,
   );
-}
-
-/** Passes the command's shard on to `checks.mjs`, in the variable that `.ci/run` also sets. */
-export function applyShard() {
-  const shard = readShard(process.argv.slice(2), process.env.npm_config_shard);
-  if (shard !== null) process.env.FAULTLINE_SHARD = shard;
 }

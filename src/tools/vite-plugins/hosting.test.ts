@@ -1,20 +1,20 @@
+// @slow
 /**
  * Runs the commands of `.github/workflows/pages.yml`. The long test does so in a clone. Otherwise nothing is
  * fetched: `npm ci` only checks the lockfile, and the checkout is built into another folder.
- * @module-tag slow
  */
 import { execFileSync, execSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { writeSkill } from '../../builder/skill';
 import { builtIn } from '../../scenario/model/parts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 /** What `configure-pages` tells for a repository: its address without a last slash. */
 const BASE_URL = 'https://example.github.io/faultline';
-const isLong = process.env.FAULTLINE_LONG !== undefined;
 
 it('the workflow for GitHub Pages builds the site for its address', { timeout: 900_000 }, () => {
   const workflow = readFileSync(join(ROOT, '.github/workflows/pages.yml'), 'utf8');

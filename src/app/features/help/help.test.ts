@@ -31,7 +31,10 @@ it('every lab has limits, and measurements for each program that it was compared
       id,
     ).toEqual([]);
   }
-  expect(realismOf('retries')).toMatchObject({ programs: ['gRPC retries'], theory: [{ real: '796', lab: '795.7' }] });
+  expect(realismOf('retries')).toMatchObject({
+    programs: ['gRPC retries'],
+    theory: [{ real: '796', lab: '795.7' }],
+  });
   for (const id of ['cache-eviction', 'gossip', 'load-balancing', 'quorum-store', 'tail-latency'])
     expect(realismOf(id).theory, id).toHaveLength(1);
   expect(realismOf('zab')).toMatchObject({

@@ -1,6 +1,6 @@
 /** The page plays the lesson steps of every lab as they are tested, and leaves them at any other act. */
 import { describe, expect, it, vi } from 'vitest';
-import { isLong } from '../../../kernel/testing/effort';
+import { isInSample } from '../../../kernel/testing/effort';
 import { loadLesson } from '../../../labs/lessons';
 import { labEntries } from '../../../labs/index';
 import { COURSE, nextLab, ROUTES } from '../../../labs/routes';
@@ -93,11 +93,10 @@ it('a slide that is added in the middle of a step can be moved to its outcome', 
 
 /** A short run of all tests plays one lab of each form: a second trouble, a protocol, a wait, a rival, a pitfall. */
 const FORMS = ['retries', 'raft', 'work-queue', 'cap', 'graphql-n-plus-one'];
-const isSample = !isLong && testedLabs.length === labEntries.length;
 
 it('the page shows the very runs that are judged in each lab, and tells them in whole words', async () => {
   const { enter, press, seek, line, hash, notices } = await openLesson();
-  for (const { id } of testedLabs.filter((one) => !isSample || FORMS.includes(one.id))) {
+  for (const { id } of testedLabs.filter((one) => isInSample(one.id, FORMS))) {
     const { lab, lesson } = await enter(id);
     const at = { seed: lab.scenario.seed, atSec: 11 };
     await seek(at.atSec * 1e6);

@@ -7,7 +7,7 @@ import {
   type Observation,
 } from '../../../labs/testing/narrated-events';
 import { testedLabs } from '../../../labs/testing/open-lab';
-import { everyNth } from '../../../labs/testing/sample';
+import { everyNth } from '../../../kernel/testing/effort';
 import { snapshotsOf, visitsOf, type Visit } from '../../../labs/testing/visits';
 import type { Narration } from '../../../protocol/messages';
 import type { Fact } from '../../../run/narration/facts';

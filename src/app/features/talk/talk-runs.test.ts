@@ -116,8 +116,8 @@ async function addSlides({ controller, state, slideHere, here }: Speaker, made: 
 
 describe('a slide', () => {
   it(
-    'has the trace hash of the moment that was added and no later input, however it is reached',
-    { timeout: 60_000, tags: 'slow' },
+    'has the trace hash of the moment that was added and no later input, however it is reached @slow',
+    { timeout: 60_000 },
     async () => {
       const speaker = await openSpeaker();
       const { controller, player, guide, here } = speaker;

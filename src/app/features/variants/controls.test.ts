@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { loadTextIndex } from '../search/load-index';
 import type { Input } from '../../../kernel/shared/input';
-import { takesAll } from '../../../labs/testing/sample';
+import { isInSample } from '../../../kernel/testing/effort';
 import { labsWithVariants } from '../../../labs/testing/variants';
 import { narrate } from '../../../run/narration/index';
 import { Session } from '../../../run/session';
@@ -180,20 +180,16 @@ async function checkControls(lab: OpenLab, variant: Variant): Promise<void> {
   await checkCrashAndHeal(lab, variant, baseline);
 }
 
-describe.each(labs.filter(({ id }) => takesAll || ['saga', 'sync-vs-async'].includes(id)))(
+describe.each(labs.filter(({ id }) => isInSample(id, ['saga', 'sync-vs-async'])))(
   'the controls of $id',
   (one) => {
-    it.runIf(takesAll)(
-      'act on each variant at its address',
-      async () => {
-        const lab = await openLab(one);
-        for (const variant of one.variants) {
-          await lab.open(variant);
-          await checkControls(lab, variant);
-        }
-      },
-      300_000,
-    );
+    it('act on each variant at its address @long', async () => {
+      const lab = await openLab(one);
+      for (const variant of one.variants) {
+        await lab.open(variant);
+        await checkControls(lab, variant);
+      }
+    }, 300_000);
 
     it('act on each variant after the palette has switched to it, and the nodes left behind are down', async () => {
       const lab = await openLab(one);

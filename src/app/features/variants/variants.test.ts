@@ -4,7 +4,7 @@ import type { ActionName, Input } from '../../../kernel/shared/input';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab as loadLab } from '../../../labs/testing/open-lab';
 import { inputsOf } from '../../../labs/testing/runs';
-import { everyNth } from '../../../labs/testing/sample';
+import { everyNth } from '../../../kernel/testing/effort';
 import { labsWithVariants } from '../../../labs/testing/variants';
 import { changeBranch, currentBranch } from '../../../run/shared/log';
 import { editLog } from '../../../run/steering/edits';

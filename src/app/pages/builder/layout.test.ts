@@ -9,7 +9,7 @@ import { setCount } from '../../../builder/members';
 import { draw, made, SHOP } from '../../../builder/testing/draw';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { part, runSystem, systemOf } from '../../../labs/testing/own-system';
-import { everyNth } from '../../../labs/testing/sample';
+import { everyNth } from '../../../kernel/testing/effort';
 import { kindNames } from '../../../nodes/index';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn as kinds } from '../../../scenario/model/parts';

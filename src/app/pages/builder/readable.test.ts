@@ -1,6 +1,7 @@
 /** Rules for what the builder and the run show of random drawings, whose cards were moved at random. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../../kernel/testing/effort';
 import { connect } from '../../../builder/connect';
 import { remove } from '../../../builder/edits';
 import { joined } from '../../../builder/joining';
@@ -50,7 +51,7 @@ const drawings = fc
       fc.array(number, { minLength: 1, maxLength: 8, size: 'max' }),
       fc.array(step, { minLength: 15, maxLength: 50, size: 'max' }),
     ),
-    { seed: 1, numRuns: process.env.FAULTLINE_LONG ? 400 : 40 },
+    { seed: 1, numRuns: isLong ? 400 : 40 },
   )
   .map(([parts, steps]) =>
     steps.reduce(

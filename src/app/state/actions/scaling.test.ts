@@ -2,11 +2,10 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { ActionName } from '../../../kernel/shared/input';
 import { createStreams, nextBelow, streamOffset } from '../../../kernel/random/random';
-import { isLong } from '../../../kernel/testing/effort';
+import { everyNth, isLong } from '../../../kernel/testing/effort';
 import { US_PER_S } from '../../../kernel/shared/time';
 import { labEntries, loadLab } from '../../../labs/index';
 import { problemsOf, sessionOf } from '../../../labs/testing/runs';
-import { everyNth } from '../../../labs/testing/sample';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { measure } from '../../../run/metrics/measure';
 import type { Lab } from '../../../scenario/lab/types';

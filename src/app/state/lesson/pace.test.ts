@@ -1,9 +1,8 @@
 /** The pace of every lesson step: what a viewer gets to see and to read. */
 import { describe, expect, it } from 'vitest';
-import { isLong } from '../../../kernel/testing/effort';
+import { everyNth, isLong } from '../../../kernel/testing/effort';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
-import { everyNth } from '../../../labs/testing/sample';
 import { createLog } from '../../../run/shared/log';
 import { startMeasuringFigure } from '../../../run/lesson/figure';
 import { stageLessonStep } from '../../../run/lesson/stage';

@@ -1,7 +1,5 @@
-/**
- * In every step, the top bar tells the invariant that the step is about, in the lab's own words.
- * @module-tag slow
- */
+// @slow
+/** In every step, the top bar tells the invariant that the step is about, in the lab's own words. */
 import { expect, it } from 'vitest';
 import { invariantStatuses } from '../../../kernel/invariants/invariant';
 import { loadLesson } from '../../../labs/lessons';

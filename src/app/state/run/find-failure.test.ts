@@ -81,7 +81,7 @@ describe('Rare failures', { timeout: 60_000 }, () => {
     });
   });
 
-  it('finds the same with one worker and with three', { tags: 'slow' }, async () => {
+  it('finds the same with one worker and with three @slow', async () => {
     const found: string[] = [];
     for (const cores of [1, 4]) {
       const { findTrouble, searchers } = await openPage(cores);
@@ -103,7 +103,7 @@ describe('Rare failures', { timeout: 60_000 }, () => {
     expect(state().spec).toBe(before);
   });
 
-  it('can go on from the seed after the last one tried', { tags: 'slow' }, async () => {
+  it('can go on from the seed after the last one tried @slow', async () => {
     const { findTrouble } = await openPage(2);
     const wish = { outcome: broken, runs: 200, maxFaults: 4, healed: false };
     const { hit, lastSeed } = (await findTrouble({ ...wish, from: 1 })) ?? expect.fail();

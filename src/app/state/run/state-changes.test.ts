@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { isLong } from '../../../kernel/testing/effort';
 import { inputsOf, sessionOf } from '../../../labs/testing/runs';
 import { randomTrial, variantRuns, type VariantRun } from '../../../labs/testing/variant-trials';
 import { machinesOf } from '../../../run/cards/summaries';
@@ -84,7 +83,7 @@ describe.each([16, 200])('with a frame every %i ms', (frameMs) => {
     expect(changes).toBeGreaterThan(0);
   });
 
-  it.runIf(isLong).each(variants)('draws nothing ahead of a random fault in $name', async (variant) => {
+  it.each(variants)('draws nothing ahead of a random fault in $name @long', async (variant) => {
     const { inputs, knobs } = randomTrial(variant, 1);
     const { stale } = await play({ ...variant, knobs }, { inputs, frameMs, seconds: 6, fromUs: 9_900_000 });
     expect(stale).toEqual([]);

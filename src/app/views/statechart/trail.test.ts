@@ -1,10 +1,9 @@
 /** In every lab with a machine: what the page shows from a few snapshots a second agrees with a much finer record. */
 import { describe, expect, it } from 'vitest';
-import { isLong } from '../../../kernel/testing/effort';
+import { everyNth, isLong } from '../../../kernel/testing/effort';
 import { freePlays } from '../../../labs/testing/free-play';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { runFor, sessionOf } from '../../../labs/testing/runs';
-import { everyNth } from '../../../labs/testing/sample';
 import type { MachineView, StateChange } from '../../../protocol/messages';
 import { inspectNode } from '../../../run/cards/inspecting';
 import { machinesOf } from '../../../run/cards/summaries';

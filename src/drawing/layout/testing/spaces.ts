@@ -1,11 +1,11 @@
 /** The space that the workbench gives the diagram's layout, by the size of the window. */
-import { takesAll } from '../../../labs/testing/sample';
+import { isLong } from '../../../kernel/testing/effort';
 import { fitArea } from '../../../app/diagram/canvas/fit';
 import type { LayoutSpace } from '../types';
 
 export const SPACES: Readonly<Record<string, LayoutSpace>> = {
   '1920×950': { ...fitArea({ width: 1396, height: 666 }), isPhone: false },
-  ...(takesAll && {
+  ...(isLong && {
     '1440×790': { width: 1040, height: 538, isPhone: false },
     '1440×790 above a state machine': { width: 1040, height: 348, isPhone: false },
   }),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { everyNth } from '../../../labs/testing/sample';
+import { everyNth } from '../../../kernel/testing/effort';
 import { allMachines } from '../../../patterns/machine/testing/all-machines';
 import { widthOf } from '../../text/text-width';
 import { filterChart } from './filter-chart';

@@ -1,11 +1,10 @@
 /** In the labs about data and messages, a card shows only its own node's state, also after faults that no lab invites. */
 import { describe, expect, it } from 'vitest';
 import { diskOf, stateOf, type SeenNode } from '../../../kernel/index';
-import { isLong } from '../../../kernel/testing/effort';
+import { everyNth, isLong } from '../../../kernel/testing/effort';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { runFor } from '../../../labs/testing/runs';
-import { everyNth } from '../../../labs/testing/sample';
 import { CHAT_CROWD } from '../../../nodes/chat/kinds';
 import { LEASE_CANDIDATE } from '../../../nodes/leases/kinds';
 import { LOG_BROKER } from '../../../nodes/partitioned-log/kinds';

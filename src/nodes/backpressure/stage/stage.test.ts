@@ -1,7 +1,5 @@
-/**
- * Tests several stages in a row, and GT BP-1 to BP-5.
- * @module-tag slow
- */
+// @slow
+/** Tests several stages in a row, and GT BP-1 to BP-5. */
 import { describe, expect, it } from 'vitest';
 import type { LifecycleEntry } from '../../../kernel/node/lifecycle';
 import { meanOf } from '../../../kernel/metrics/histogram';

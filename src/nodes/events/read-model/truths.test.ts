@@ -48,7 +48,7 @@ describe('GT ES-2: a read model is as late as its queue is long', BUSY, () => {
 
 const LONG = { timeout: 600_000 };
 
-describe.runIf(process.env.FAULTLINE_LONG !== undefined)('GT ES-2: at higher load', LONG, () => {
+describe('GT ES-2: at higher load @long', LONG, () => {
   it.each([0.7, 0.8])('M/M/1 and M/D/1 at load %d', (rate) => {
     const events = 1_000_000;
     expectTruth(follow({ events, rate, shape: 'exponential' }), 0.03, exponential(rate));

@@ -1,7 +1,5 @@
-/**
- * GT K-1, K-2 and K-3f to K-3h with real nodes.
- * @module-tag slow
- */
+// @slow
+/** GT K-1, K-2 and K-3f to K-3h with real nodes. */
 import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../kernel/node/contract';
 import type { CallEnd } from '../../../kernel/network/message';

@@ -138,8 +138,8 @@ describe('asked only when a server says that its state has changed', () => {
   }));
 
   it.each(['votesTwice', 'ignoresLogs', 'halfIsEnough', 'losesDisk', 'forgetsSessions'])(
-    'they break at the same event as when asked after every one: %s',
-    { timeout: 60_000, tags: 'slow' },
+    'they break at the same event as when asked after every one: %s @slow',
+    { timeout: 60_000 },
     (rule) => {
       let broken = 0;
       for (let seed = 1; seed <= 16; seed++) {

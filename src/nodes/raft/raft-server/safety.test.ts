@@ -1,5 +1,6 @@
 /** Random schedules with real servers: no invariant breaks, and after the faults the cluster works again. */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../../kernel/testing/effort';
 import { invariantStatuses } from '../../../kernel/invariants/invariant';
 import { invariants } from '../../invariants';
 import { Simulation } from '../../../kernel/simulation';
@@ -45,7 +46,7 @@ function answeredSince(sim: Simulation, sinceUs: number): number {
 }
 
 describe('random schedules', () => {
-  const seeds = process.env.FAULTLINE_LONG === undefined ? 250 : 20_000;
+  const seeds = isLong ? 20_000 : 250;
   it(`break no promise, and afterwards the cluster goes on: ${seeds} seeds`, { timeout: 1_200_000 }, () => {
     const found: string[] = [];
     for (let seed = 1; seed <= seeds && found.length < 5; seed++) {

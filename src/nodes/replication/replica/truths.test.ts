@@ -6,6 +6,7 @@
  * - 14.3: follows from the definitions.
  */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../../kernel/testing/effort';
 import type { Context } from '../../../kernel/node/contract';
 import { quantile } from '../../../kernel/metrics/histogram';
 import { isGood, type CallEnd } from '../../../kernel/network/message';
@@ -81,7 +82,7 @@ describe('GT section 4: a write waits for the k-th fastest of n replicas', PATIE
 });
 
 describe('GT K-3g: a replica that applies one write after the other', PATIENT, () => {
-  const WRITES = process.env.FAULTLINE_LONG === '1' ? 400_000 : 60_000;
+  const WRITES = isLong ? 400_000 : 60_000;
   const THINK_MS = [20, 50, 100];
   type Counts = { writes: number; refused: number; reads: Record<string, number[]> };
 

@@ -170,7 +170,7 @@ describe('sagas that need a person', { timeout: 60_000 }, () => {
     );
   });
 
-  it('are judged when they have changed, with the same verdict as at every event', { tags: 'slow' }, () => {
+  it('are judged when they have changed, with the same verdict as at every event @slow', () => {
     const broken = [0, 0];
     fc.assert(
       fc.property(fc.boolean(), mistakes, faults, fc.nat(1000), (isIdempotent, wrong, inputs, seed) => {

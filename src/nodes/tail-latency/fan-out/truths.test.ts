@@ -1,3 +1,4 @@
+// @slow
 /**
  * GT T-1 to T-7, fork-join (2.6) and the point at which hedging tips over. Times are in units of the mean service
  * time. Each number must be met within its tolerance, or four standard errors where so many samples do not tell more.
@@ -6,7 +7,6 @@
  * - T-3, T-4 to T-7: computed.
  * - 2.6: two queues published in Flatto and Hahn, *Two Parallel Queues Created by Arrivals with Two Demands I*, SIAM J.
  *   Appl. Math. 44, 1984; the rest by an independent simulation.
- * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
@@ -94,7 +94,7 @@ describe('GT 2.6: fork-join, all n queues fed by the same arrivals', () => {
 
 const LONG = { timeout: 600_000 };
 
-describe.runIf(isLong)('GT 2.6: the rest of the table', LONG, () => {
+describe('GT 2.6: the rest of the table @long', LONG, () => {
   it.each([
     [2, 0.9, 13.875, null, 400_000],
     [4, 0.8, 9.142, 29.39, 200_000],

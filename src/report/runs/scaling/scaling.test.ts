@@ -141,7 +141,7 @@ describe('a system whose cores cannot be divided', BUSY, () => {
     expect(harmed / asked).toBeGreaterThan(0.4);
   });
 
-  it('has the capacity of its cores, and confirms its worst row', { tags: 'slow' }, async () => {
+  it('has the capacity of its cores, and confirms its worst row @slow', async () => {
     const { load, failures, scale, cuts } = resultOf(
       await makeReport(plan, inThreadRunner(plan), { budgetEvents: 1 }),
     );

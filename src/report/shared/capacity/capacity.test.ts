@@ -1,9 +1,6 @@
-/**
- * Single systems whose limit, names or ranges an engineer can work out, each with the right value.
- * @module-tag slow
- */
+// @slow
+/** Single systems whose limit, names or ranges an engineer can work out, each with the right value. */
 import { describe, expect, it } from 'vitest';
-import { isLong } from '../../../kernel/testing/effort';
 import { part, systemOf, team } from '../../../labs/testing/own-system';
 import type { KnobValues } from '../../../scenario/model/build';
 import type { Scenario } from '../../../scenario/system/types';
@@ -77,20 +74,17 @@ describe('the tipping load', BUSY, () => {
     expectLimit((await reportOn(buildScenario(steps, values))).load, 30 / 0.2, 'db');
   });
 
-  it.runIf(isLong)(
-    'is that of a slow part that few requests need, also when the runs are short',
-    async () => {
-      const values = { 'clients.ratePerSec': 59, 'api.workers': 10, 'api.serviceTimeMs': 280 };
-      const { load } = await reportOn(
-        buildScenario('clients key-value*3 job service clients>store job>api', {
-          ...values,
-          'api.queueCapacity': 100,
-        }),
-      );
-      expectLimit(load, (60 * 10) / 0.28, 'api');
-      expect(load?.heldSec).toBeLessThan(10);
-    },
-  );
+  it('is that of a slow part that few requests need, also when the runs are short @long', async () => {
+    const values = { 'clients.ratePerSec': 59, 'api.workers': 10, 'api.serviceTimeMs': 280 };
+    const { load } = await reportOn(
+      buildScenario('clients key-value*3 job service clients>store job>api', {
+        ...values,
+        'api.queueCapacity': 100,
+      }),
+    );
+    expectLimit(load, (60 * 10) / 0.28, 'api');
+    expect(load?.heldSec).toBeLessThan(10);
+  });
 
   it('is that of the database for which the workers of a queue wait', async () => {
     const steps = 'clients service queue worker database clients>api api>jobs jobs>worker worker>db';

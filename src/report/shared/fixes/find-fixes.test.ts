@@ -26,7 +26,7 @@ const BANK = systemOf(
   { ...part('bank', 'service', { workers: 8, serviceTimeMs: 30 }), part: 'partner' },
 );
 
-it('mends a shop until no crash of a part harms more than a fifth', { tags: 'slow' }, async () => {
+it('mends a shop until no crash of a part harms more than a fifth @slow', async () => {
   let shop = draw('clients balancer service database clients>lb lb>api api>db');
   const applied: string[] = [];
   for (;;) {
@@ -54,25 +54,21 @@ it('gives a database a replica, for the price of one, with the knobs as they wer
   expect(cardOf(fix.scenario, 'db')?.members.map(({ params }) => params?.workers)).toEqual([6, 6]);
 });
 
-it(
-  'cannot double the service of somebody else, and names the catch of what it does instead',
-  { tags: 'slow' },
-  async () => {
-    const { mends: fixes } = await fixed(BANK);
-    const ofBank = fixes.filter((one) => one.part === 'bank');
-    expect(ofBank.map(({ costs }) => costs).join(' ')).toMatch(/before bank has done its work/);
-    const known = [...BANK.nodes, ...FIX_KINDS.nodes].map(({ kind }) => kind);
-    for (const { scenario } of ofBank) {
-      expect(cardOf(scenario, 'bank')?.count).toBe(1);
-      expect(scenario.nodes.filter(({ kind }) => !known.includes(kind))).toEqual([]);
-    }
-    expect(ofBank.find(({ says }) => says.includes('queue'))?.costs).toMatch(
-      /It adds jobs, whose crash affects/,
-    );
-  },
-);
+it('cannot double the service of somebody else, and names the catch of what it does instead @slow', async () => {
+  const { mends: fixes } = await fixed(BANK);
+  const ofBank = fixes.filter((one) => one.part === 'bank');
+  expect(ofBank.map(({ costs }) => costs).join(' ')).toMatch(/before bank has done its work/);
+  const known = [...BANK.nodes, ...FIX_KINDS.nodes].map(({ kind }) => kind);
+  for (const { scenario } of ofBank) {
+    expect(cardOf(scenario, 'bank')?.count).toBe(1);
+    expect(scenario.nodes.filter(({ kind }) => !known.includes(kind))).toEqual([]);
+  }
+  expect(ofBank.find(({ says }) => says.includes('queue'))?.costs).toMatch(
+    /It adds jobs, whose crash affects/,
+  );
+});
 
-it('gives workers that fall behind enough servers', { tags: 'slow' }, async () => {
+it('gives workers that fall behind enough servers @slow', async () => {
   const { mends: fixes } = await fixed(
     buildScenario('clients service queue worker clients>api api>jobs jobs>worker', {
       'clients.ratePerSec': 20,
@@ -117,7 +113,7 @@ it('gives fixes as they come, can be stopped, and then says what it has not trie
   expect(text).not.toMatch(/No single failure/);
 });
 
-it('fixes a failure that loses writes, though few requests fail', { tags: 'slow' }, async () => {
+it('fixes a failure that loses writes, though few requests fail @slow', async () => {
   const scenario = buildScenario('clients service*2 replica clients>api api>db', {
     'clients.ratePerSec': 15,
     'clients.writeRatio': 0.9,
@@ -130,7 +126,7 @@ it('fixes a failure that loses writes, though few requests fail', { tags: 'slow'
   expect(fix?.incidents?.after.lostWrites).toEqual([0, 0]);
 });
 
-it('shortens a failover that misses the SLO', { tags: 'slow' }, async () => {
+it('shortens a failover that misses the SLO @slow', async () => {
   const scenario = buildScenario('clients service*2 replica clients>api api>db', {
     'clients.ratePerSec': 15,
     'clients.writeRatio': 0.2,
@@ -149,7 +145,7 @@ it('shortens a failover that misses the SLO', { tags: 'slow' }, async () => {
   expect(fixes[0]).toMatchObject({ euros: 0, slo: { passes: true } });
 });
 
-it('keeps the budget of a challenge', { tags: 'slow' }, async () => {
+it('keeps the budget of a challenge @slow', async () => {
   const design = buildScenario('clients service database clients>api api>db', { 'clients.ratePerSec': 15 });
   // The design costs 205 €. A second server fits, and a replica for 165 € does not.
   const limits = { offers: ['balancer', 'service', 'database', 'replica'], given: {}, budget: 300 };

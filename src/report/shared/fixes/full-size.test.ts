@@ -31,38 +31,34 @@ function candidatesWhenSlow(scenario: Scenario, name: string) {
   return candidatesFor({ kinds, scenario, card, isLost: false, needs: null, p99Ms: 200 });
 }
 
-it(
-  'takes the figures of a fix from a run at full size, which shows the burst that a copy hides',
-  { tags: 'slow' },
-  async () => {
-    // While the cache fails over, all 200 req/s go to a database that serves 100.
-    const { report, fixesFor } = await reportOn(
-      buildScenario('clients service cache database clients>api api>cache api>db', {
-        'clients.ratePerSec': 200,
-        'clients.writeRatio': 0,
-        'clients.keys': 400,
-        'api.workers': 200,
-        'api.downstreamTimeoutMs': 100,
-        'cache.capacity': 400,
-        'cache.ttlMs': 3_600_000,
-        'cache.startsWarm': true,
-        'db.workers': 2,
-        'db.queueCapacity': 10,
-      }),
-    );
-    expect(report.scale.factor).toBe(2);
-    const fixes = await fixesFor('cache', 'crash');
-    expect(fixes.map(({ says }) => says)).toContain('Give cache a standby');
-    for (const { says, scenario, run, incidents } of fixes) {
-      const { seed, fromUs, toUs } = run;
-      const trial = { seed, fromUs, toUs, limitUs: report.limitMs * 1000 };
-      const plain = runFault(scenario, { action: 'crash', part: 'cache' }, trial);
-      expect(incidents?.after.countStep, says).toBe(1);
-      expect(run.harmed, says).toBe(plain.run.harmed);
-      expect(run.harmed, says).toBeGreaterThan(0);
-    }
-  },
-);
+it('takes the figures of a fix from a run at full size, which shows the burst that a copy hides @slow', async () => {
+  // While the cache fails over, all 200 req/s go to a database that serves 100.
+  const { report, fixesFor } = await reportOn(
+    buildScenario('clients service cache database clients>api api>cache api>db', {
+      'clients.ratePerSec': 200,
+      'clients.writeRatio': 0,
+      'clients.keys': 400,
+      'api.workers': 200,
+      'api.downstreamTimeoutMs': 100,
+      'cache.capacity': 400,
+      'cache.ttlMs': 3_600_000,
+      'cache.startsWarm': true,
+      'db.workers': 2,
+      'db.queueCapacity': 10,
+    }),
+  );
+  expect(report.scale.factor).toBe(2);
+  const fixes = await fixesFor('cache', 'crash');
+  expect(fixes.map(({ says }) => says)).toContain('Give cache a standby');
+  for (const { says, scenario, run, incidents } of fixes) {
+    const { seed, fromUs, toUs } = run;
+    const trial = { seed, fromUs, toUs, limitUs: report.limitMs * 1000 };
+    const plain = runFault(scenario, { action: 'crash', part: 'cache' }, trial);
+    expect(incidents?.after.countStep, says).toBe(1);
+    expect(run.harmed, says).toBe(plain.run.harmed);
+    expect(run.harmed, says).toBeGreaterThan(0);
+  }
+});
 
 it('reports from no copy that an asynchronous failover loses nothing', async () => {
   const { report } = await reportOn(

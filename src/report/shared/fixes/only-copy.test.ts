@@ -82,22 +82,18 @@ it('puts a fix that loses nothing before a better one that loses writes', () => 
   expect([preferLossless([lossy], [0.5]), preferLossless([lossy], [0.12])]).toEqual([[lossy], []]);
 });
 
-it(
-  'offers only the standby for a cache that is the only store',
-  { tags: 'slow', timeout: 120_000 },
-  async () => {
-    const plan = planOf(
-      systemOf(
-        part('users', 'traffic-source', { to: 'api', ratePerSec: 10, writeRatio: 0.3, keys: 50 }),
-        part('api', 'service', { workers: 4, serviceTimeMs: 50, data: 'carts' }),
-        part('carts', 'cache', { ttlMs: 0, capacity: 10_000 }),
-      ),
-    );
-    const runJob = inThreadRunner(plan);
-    const { mends } = await findFixes(kinds, resultOf(await makeReport(plan, runJob)), runJob);
-    const fixes = mends.filter((fix) => fix.part === 'carts');
-    expect(fixes.map(({ says, incidents }) => [says, incidents?.after.lostWrites])).toEqual([
-      ['Give carts a standby', [0, 0]],
-    ]);
-  },
-);
+it('offers only the standby for a cache that is the only store @slow', { timeout: 120_000 }, async () => {
+  const plan = planOf(
+    systemOf(
+      part('users', 'traffic-source', { to: 'api', ratePerSec: 10, writeRatio: 0.3, keys: 50 }),
+      part('api', 'service', { workers: 4, serviceTimeMs: 50, data: 'carts' }),
+      part('carts', 'cache', { ttlMs: 0, capacity: 10_000 }),
+    ),
+  );
+  const runJob = inThreadRunner(plan);
+  const { mends } = await findFixes(kinds, resultOf(await makeReport(plan, runJob)), runJob);
+  const fixes = mends.filter((fix) => fix.part === 'carts');
+  expect(fixes.map(({ says, incidents }) => [says, incidents?.after.lostWrites])).toEqual([
+    ['Give carts a standby', [0, 0]],
+  ]);
+});

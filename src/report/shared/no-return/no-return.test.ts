@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../../kernel/testing/effort';
 import { cohortsBetween } from '../../../kernel/metrics/request-cohorts';
 import { lab as raft } from '../../../labs/raft/lab';
 import { lab as replication } from '../../../labs/replication/lab';
@@ -12,7 +13,7 @@ import { describeNoReturn } from './no-return-words';
 
 const BUSY = { timeout: 300_000 };
 /** Fewer futures than the page has. */
-const EFFORT = process.env.FAULTLINE_LONG === undefined ? { budgetEvents: 600_000 } : {};
+const EFFORT = isLong ? {} : { budgetEvents: 600_000 };
 
 function ofOutage(scenario: Scenario, inputs: string[], nowSec: number) {
   const plan = planOf(scenario, { inputs: inputsOf(inputs) });
@@ -71,52 +72,44 @@ describe('the point of no return', BUSY, () => {
     }
   });
 
-  it(
-    'lost writes: healing helps until just before the crash, and a restart for a short time after it',
-    { tags: 'slow' },
-    async () => {
-      const invariant = 'primary-has-acknowledged-writes';
-      const inputs = ['8s cut db1<->db2', '8s cut db1<->db3', '14s crash db1'];
-      const { knobs } = experimentOf(replication, 'falls-back');
-      const found = await ofInvariant(replication, invariant, { knobs, inputs }, 22, EFFORT);
-      const { says, adds } = describeNoReturn(found);
-      expect(says).toMatch(
-        /^Healing the links would have saved it until 13\.\d s, restarting db1 from 14\.1 s until 15[.\d]* s\.$/,
-      );
-      expect(adds).toMatch(/^It was bound to happen/);
-      for (const [title, act] of [
-        ['healing the links', ['restore db1<->db2', 'restore db1<->db3']],
-        ['restarting db1', ['restart db1']],
-      ] as const) {
-        for (const { atUs, isOwnWell } of pointsOf(found, title)) {
-          const acts = act.map((words) => `${atUs / 1000}ms ${words}`);
-          expect(
-            holds(replication, invariant, found.trouble.endUs / 1e6, { knobs, inputs: [...inputs, ...acts] }),
-          ).toBe(isOwnWell);
-        }
+  it('lost writes: healing helps until just before the crash, and a restart for a short time after it @slow', async () => {
+    const invariant = 'primary-has-acknowledged-writes';
+    const inputs = ['8s cut db1<->db2', '8s cut db1<->db3', '14s crash db1'];
+    const { knobs } = experimentOf(replication, 'falls-back');
+    const found = await ofInvariant(replication, invariant, { knobs, inputs }, 22, EFFORT);
+    const { says, adds } = describeNoReturn(found);
+    expect(says).toMatch(
+      /^Healing the links would have saved it until 13\.\d s, restarting db1 from 14\.1 s until 15[.\d]* s\.$/,
+    );
+    expect(adds).toMatch(/^It was bound to happen/);
+    for (const [title, act] of [
+      ['healing the links', ['restore db1<->db2', 'restore db1<->db3']],
+      ['restarting db1', ['restart db1']],
+    ] as const) {
+      for (const { atUs, isOwnWell } of pointsOf(found, title)) {
+        const acts = act.map((words) => `${atUs / 1000}ms ${words}`);
+        expect(
+          holds(replication, invariant, found.trouble.endUs / 1e6, { knobs, inputs: [...inputs, ...acts] }),
+        ).toBe(isOwnWell);
       }
-    },
-  );
+    }
+  });
 
-  it(
-    'split votes are luck: at first as many futures end well as other seeds do, and at last none',
-    { tags: 'slow' },
-    async () => {
-      const invariant = 'raft-leader-in-time';
-      const parts = {
-        knobs: { 'servers.electionTimeoutMaxMs': 330 },
-        inputs: ['0.1s do s1 forceTimeout', '5s crash s1'],
-      };
-      const held = Array.from({ length: 40 }, (_, seed) => holds(raft, invariant, 10, { ...parts, seed }));
-      const found = await ofInvariant(raft, invariant, { ...parts, seed: held.indexOf(false) }, 10);
-      // Two standard errors of the difference between 20 and 40 runs.
-      expect(Math.abs(found.luck[0].well - held.filter(Boolean).length / 40)).toBeLessThan(0.28);
-      expect(found.luck.some(({ isOwnWell }) => isOwnWell)).toBe(false);
-      expect(Object.values(describeNoReturn(found)).join(' ')).toMatch(
-        /continuations end well without help\. From [5-8][.\d]* s on, none does\./,
-      );
-    },
-  );
+  it('split votes are luck: at first as many futures end well as other seeds do, and at last none @slow', async () => {
+    const invariant = 'raft-leader-in-time';
+    const parts = {
+      knobs: { 'servers.electionTimeoutMaxMs': 330 },
+      inputs: ['0.1s do s1 forceTimeout', '5s crash s1'],
+    };
+    const held = Array.from({ length: 40 }, (_, seed) => holds(raft, invariant, 10, { ...parts, seed }));
+    const found = await ofInvariant(raft, invariant, { ...parts, seed: held.indexOf(false) }, 10);
+    // Two standard errors of the difference between 20 and 40 runs.
+    expect(Math.abs(found.luck[0].well - held.filter(Boolean).length / 40)).toBeLessThan(0.28);
+    expect(found.luck.some(({ isOwnWell }) => isOwnWell)).toBe(false);
+    expect(Object.values(describeNoReturn(found)).join(' ')).toMatch(
+      /continuations end well without help\. From [5-8][.\d]* s on, none does\./,
+    );
+  });
 
   const asking = (to: string) => part('clients', 'traffic-source', { to, ratePerSec: 4, timeoutMs: 1000 });
 

@@ -1,3 +1,4 @@
+// @quick
 import { describe, expect, it } from 'vitest';
 import { chain } from '../../../run/testing/sessions';
 import { canPlayOn, checkTalk, guideOfTalk, slideInputs, TALK_LIMITS, writeTalk } from './talk';

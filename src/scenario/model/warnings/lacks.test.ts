@@ -1,3 +1,4 @@
+// @quick
 /** A part of an own system works, or a sentence names it and what it lacks. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { part, runSystem, systemOf, team } from '../../../labs/testing/own-system';

@@ -1,11 +1,10 @@
 /** In every lab with a machine, the state above the code is that of what the lit call is about. */
 import { describe, expect, it } from 'vitest';
-import { isLong } from '../../../../kernel/testing/effort';
+import { everyNth, isLong } from '../../../../kernel/testing/effort';
 import { lab as sagaLab } from '../../../../labs/saga/lab';
 import { examplesOf, shownFunctionsOf } from '../../../../labs/testing/lit-code';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import { runFor, sessionOf } from '../../../../labs/testing/runs';
-import { everyNth } from '../../../../labs/testing/sample';
 import type { CodeCall, CodeEvent } from '../../../../protocol/messages';
 import { machinesOf } from '../../../../run/cards/summaries';
 import { explainLatest } from '../../../../run/code/explain';
