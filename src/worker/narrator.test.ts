@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { Simulation } from '../kernel/simulation';
 import type { Narration } from '../protocol/messages';
 import { createLog } from '../run/shared/log';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';
@@ -30,6 +31,23 @@ describe('the line', () => {
     expect(lines.length).toBeLessThanOrEqual(12);
     for (const [i, narration] of lines.entries()) expect(narration).not.toEqual(lines[i - 1]);
   });
+
+  it.each([crash, { action: 'pause' as const, target: 'back', args: [] }])(
+    'follows one frame after a $action in a playing run, which no replay delays',
+    async (act) => {
+      const rig = await rigWithRun();
+      play(rig, 1_020);
+      await rig.ask('act', act);
+      const advance = vi.spyOn(Simulation.prototype, 'advance');
+      const simulations = () => new Set(advance.mock.contexts).size;
+      rig.tick(900, 1);
+      expect(rig.lastFrame.log).not.toBeNull();
+      expect(simulations()).toBe(1);
+      expect(play(rig, 20).map((line) => line?.aboutInput)).toEqual(['i1']);
+      expect(simulations()).toBeGreaterThan(1);
+      advance.mockRestore();
+    },
+  );
 
   it('is taken back by a jump to before the action, and is the same when the run comes there again', async () => {
     const rig = await rigWithRun();

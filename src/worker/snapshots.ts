@@ -66,7 +66,8 @@ export class SnapshotWriter {
   next(nowMs: number, everyMs: number, charts: ChartContext): SnapshotFields {
     const { session, last } = this;
     const ageMs = nowMs - last.atMs;
-    const isDue = ageMs >= everyMs || this.sentInputs !== session.branch.inputs;
+    const hasNewInputs = this.sentInputs !== session.branch.inputs;
+    const isDue = ageMs >= everyMs || hasNewInputs;
     const hasStateChange = this.hasStateChanged();
     // The interval can be zero or infinite.
     const refill = ageMs >= MAX_TOKENS * everyMs ? MAX_TOKENS : (TOKENS_PER_INTERVAL * ageMs) / everyMs;
@@ -84,7 +85,10 @@ export class SnapshotWriter {
     }
     this.last = { atMs: nowMs, events: session.sim.world.events, tokens: Math.max(0, tokens - 1) };
     this.window = headlineSpan(session, gridAt(charts.step, session.playheadUs));
-    const narration = this.narration(nowMs, charts);
+    // To narrate an action takes replays, so a playing run shows the action first, and narrates it in the next frame.
+    const narratesLater = hasNewInputs && this.sentInputs !== null && everyMs > 0;
+    if (narratesLater) this.expire();
+    const narration = narratesLater ? undefined : this.narration(nowMs, charts);
     return {
       isSnapshot: true,
       hasStateChange,

@@ -316,7 +316,7 @@ export class RunController {
     const from = this.frames.latest?.position;
     const request = this.request('act', { ...act, label: labelOf(act) });
     // On a slow device each round trip costs a frame, so the tick that shows the effect does not wait.
-    if (this.playing) this.ticker.tickNow();
+    if (this.playing) this.ticker.tickNow(true);
     const response = await request;
     if (!response) return;
     this.noteInput(labelOf(act), response);

@@ -47,6 +47,17 @@ it('shows a crash after one round trip to the worker', async () => {
   expect(state().summaries.back.life).toBe('down');
 });
 
+it('shows a crash after one round trip also while an earlier tick is unanswered', async () => {
+  const { controller, state, done, worker } = await openPage();
+  await animate(3);
+  controller.tick(16);
+  vi.advanceTimersByTime(1);
+  const acted = controller.act({ action: 'crash', target: 'back', args: [] });
+  expect(worker().got.slice(-3)).toMatchObject([{ type: 'tick' }, { type: 'act' }, { type: 'tick' }]);
+  await done(acted);
+  expect(state().summaries.back.life).toBe('down');
+});
+
 it('goes on updating the cards while a reader waits for its code', async () => {
   const { controller, state } = await openPage();
   controller.snapshots.subscribe(() => new Promise(() => undefined));

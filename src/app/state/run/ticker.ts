@@ -42,10 +42,11 @@ export class Ticker {
     this.tickNow();
   };
 
-  tickNow(): void {
+  /** @param isUrgent the tick does not wait for the frame of the previous one */
+  tickNow(isUrgent = false): void {
     const nowMs = performance.now();
     const elapsedMs = nowMs - this.lastMs;
-    if (elapsedMs <= 0 || (this.run.ticking && elapsedMs < TICK_LOST_MS)) return;
+    if (elapsedMs <= 0 || (this.run.ticking && !isUrgent && elapsedMs < TICK_LOST_MS)) return;
     this.lastMs = nowMs;
     this.run.tick(elapsedMs);
   }
