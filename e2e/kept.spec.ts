@@ -52,10 +52,12 @@ test('a run is offered on the next visit, opens where it was, and can be deleted
   await run.getByRole('button', { name: 'Undo' }).click();
   await expect(run).toContainText('Crash s2');
   await page.evaluate(() => {
-    const { prototype } = IDBObjectStore;
-    const original = Object.getOwnPropertyDescriptors(prototype).delete;
-    prototype.delete = () => {
-      Object.defineProperty(prototype, 'delete', original);
+    // The database refuses two transactions: the deletion, and the read that would verify it.
+    const { prototype } = IDBDatabase;
+    const original = Object.getOwnPropertyDescriptors(prototype).transaction;
+    let refusals = 0;
+    prototype.transaction = () => {
+      if (++refusals === 2) Object.defineProperty(prototype, 'transaction', original);
       throw new DOMException('The disk failed.', 'UnknownError');
     };
   });

@@ -10,14 +10,7 @@ import { controller } from './run/controller';
 import { notify, type ResumePoint } from './run/store';
 import { displayModeOf } from './address';
 import { randomId } from './storage/drafts';
-import {
-  saveSystem,
-  findSavedCopy,
-  loadSystem,
-  savedSystems,
-  removeSystem,
-  type OwnSystem,
-} from './storage/systems';
+import { saveSystem, findSavedCopy, savedSystems, removeSystem, type OwnSystem } from './storage/systems';
 
 /** How a run starts. The defaults are those of a lab: the scenario's seed, some seconds in, playing. */
 export interface RunOptions {
@@ -131,10 +124,10 @@ export function editSystem(): void {
   useOwnSystem.setState({ isEditing: true, left: controller.resumePoint() });
 }
 
-/** Deletes the open system, unless another tab has changed it since. @returns a function that brings it back */
-export function deleteSystem(): () => void {
+/** Deletes the open system. @returns a function that brings it back, or null if the browser refuses */
+export function deleteSystem(): (() => void) | null {
   const { system } = useOwnSystem.getState();
-  if (loadSystem(system.id)?.stamp === system.stamp) removeSystem(system.id);
+  if (!removeSystem(system)) return null;
   openNewest();
   return () => {
     openSavedSystem(saveSystem(system));

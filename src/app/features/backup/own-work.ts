@@ -105,7 +105,8 @@ async function storedItem(key: string): Promise<WorkItem[]> {
 /** The runs that the user has changed, the newest first. */
 async function runItems(): Promise<WorkItem[]> {
   await whenDraftsSaved();
-  const { runs } = storedRuns(await allStoredDrafts().catch(() => []));
+  const databaseRuns = await allStoredDrafts().catch(() => null);
+  const { runs } = storedRuns(databaseRuns ?? []);
   const titles = new Set<string>();
   const items: WorkItem[] = [];
   for (const [key, { changed, savedAtMs, moment: written }] of runs) {
@@ -125,7 +126,7 @@ async function runItems(): Promise<WorkItem[]> {
     });
     titles.add(title);
   }
-  setHasRuns(items.length > 0);
+  if (databaseRuns || items.length > 0) setHasRuns(items.length > 0);
   return items;
 }
 

@@ -67,7 +67,7 @@ async function restore(backup: Backup): Promise<Checked<RestoreResult>> {
       ok: true,
       value: { items: [...items, ...runs.map(({ id }): BackupItem => ['recent run', id])], conflicts },
     };
-  if (databaseRuns) await Promise.all(runs.map(({ id }) => deleteDraft(id)));
+  if (databaseRuns) await Promise.allSettled(runs.map(({ id }) => deleteDraft(id)));
   return storageError(failure);
 }
 

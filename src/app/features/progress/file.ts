@@ -9,7 +9,16 @@ import { readJson } from '../../../patterns/reading/json';
 import { migrate } from '../../../scenario/formats/migrate';
 import { placeIn, readText } from '../../../patterns/reading/text';
 import { notify } from '../../state/run/store';
-import { fieldsOf, keysWithPrefix, saveFields, removeText, type Fields } from '../../state/storage/storage';
+import {
+  canReadStorage,
+  fieldsOf,
+  keysWithPrefix,
+  notDeletedMessage,
+  readText as readStoredText,
+  saveFields,
+  removeText,
+  type Fields,
+} from '../../state/storage/storage';
 import {
   ANSWERS_PREFIX,
   answersOf,
@@ -98,14 +107,16 @@ function describeCounts({ done, marks, answers }: Progress): string {
 }
 
 export function resetProgress(): void {
-  for (const name of [
+  const names = [
     DONE_KEY,
     LAST_VISIT_KEY,
     ...[ANSWERS_PREFIX, MARKS_PREFIX, ROUNDS_PREFIX].flatMap(keysWithPrefix),
-  ])
-    removeText(name);
+  ];
+  for (const name of names) removeText(name);
+  const isGone = canReadStorage() && names.every((name) => readStoredText(name) === null);
   reportChange();
-  notify('Your progress is deleted.', 'calm', undefined, NOTICE_TOPIC);
+  if (isGone) notify('Your progress is deleted.', 'calm', undefined, NOTICE_TOPIC);
+  else notify(notDeletedMessage('your progress'), 'bad', undefined, NOTICE_TOPIC);
 }
 
 /** True if the file declares itself a progress file, even if it is otherwise invalid. */

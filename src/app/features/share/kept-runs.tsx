@@ -8,15 +8,16 @@ import { closeDialogs, closeDialogsWithoutResuming } from '../../state/dialogs';
 import { useLoaded } from '../panels/use-loaded';
 import { useLab } from '../../state/run/store';
 import { showCanvas } from '../../state/sheet';
+import { notDeletedMessage } from '../../state/storage/storage';
 import { draftOnScreen, autosaveNow } from './keep';
-import { deleteRun, listSavedRuns, openRun, restoreRun, downloadDraft, type ListedDraft } from './kept';
+import { deleteRun, readSavedRuns, openRun, restoreRun, downloadDraft, type ListedDraft } from './kept';
 import styles from './kept-runs.module.css';
 import { describeLastInputs, momentPhrases, timeOfDay } from './words';
 
 /** Loads the list of runs and the time at which it was opened. */
 async function load(lab: string) {
   await autosaveNow();
-  return { runs: await listSavedRuns(lab), onScreen: draftOnScreen(), nowMs: Date.now() };
+  return { ...(await readSavedRuns(lab)), onScreen: draftOnScreen(), nowMs: Date.now() };
 }
 
 export function SavedRunsDialog() {
@@ -28,7 +29,10 @@ export function SavedRunsDialog() {
         These are the last 30 runs of this lab that you changed. Opening one also saves the run on screen.
       </p>
       <StorageNote />
-      {loaded.state === 'there' && loaded.value.runs.length === 0 && (
+      {loaded.state === 'there' && !loaded.value.isComplete && (
+        <p role="alert">The browser’s storage could not be read, so runs may be missing: reload the page.</p>
+      )}
+      {loaded.state === 'there' && loaded.value.isComplete && loaded.value.runs.length === 0 && (
         <p>There are no recent runs yet. A run is saved here as soon as you change something.</p>
       )}
       {loaded.state === 'there' && (
@@ -78,7 +82,7 @@ function Row({ run, time, isOnScreen }: { run: ListedDraft; time: string; isOnSc
         <p className={styles.facts}>
           {draft.ok ? momentPhrases(draft.value.moment).join(', ') : draft.problem}
         </p>
-        {isRefused && <p role="alert">The browser did not delete this run. Reload the page and try again.</p>}
+        {isRefused && <p role="alert">{notDeletedMessage('this run')}</p>}
       </div>
       {isOnScreen ? (
         <span className={styles.facts}>on screen</span>

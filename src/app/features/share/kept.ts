@@ -7,7 +7,13 @@ import { OWN_LAB } from '../../../scenario/system/types';
 import { saveBlob } from '../../../ui/save-file';
 import { useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
-import { readText, removeText } from '../../state/storage/storage';
+import {
+  canReadStorage,
+  isUnstored,
+  readText,
+  removeText,
+  reportStorageFailure,
+} from '../../state/storage/storage';
 import { workFingerprint, type Draft, type StoredDraft } from '../../state/storage/drafts';
 import { isFromNewerVersion, parseStoredDraft, readDraft } from '../../state/storage/read-draft';
 import { whenDraftsSaved } from './keep';
@@ -24,14 +30,26 @@ export interface ListedDraft extends StoredDraft {
   draft: Checked<Draft>;
 }
 
-/** All drafts of a lab, the newest first. */
-export async function listSavedRuns(lab: string): Promise<ListedDraft[]> {
+interface SavedRuns {
+  /** The newest first. */
+  runs: ListedDraft[];
+  /** False if the database or `localStorage` could not be read, so that there may be more. */
+  isComplete: boolean;
+}
+
+export async function readSavedRuns(lab: string): Promise<SavedRuns> {
   await whenDraftsSaved();
   const unmoved = await moveLocalDrafts(lab);
-  const all = [...(await storedDrafts(lab).catch(() => [])), ...unmoved];
-  return all
+  const inDatabase = await storedDrafts(lab).catch(() => null);
+  const runs = [...(inDatabase ?? []), ...unmoved]
     .sort((a, b) => b.savedAtMs - a.savedAtMs)
     .map((stored) => ({ ...stored, draft: readDraft(stored) }));
+  return { runs, isComplete: inDatabase !== null && canReadStorage() };
+}
+
+/** The drafts of a lab that the browser lets the page read, the newest first. */
+export async function listSavedRuns(lab: string): Promise<ListedDraft[]> {
+  return (await readSavedRuns(lab)).runs;
 }
 
 /**
@@ -97,18 +115,24 @@ export async function openRun({ moment }: Draft): Promise<boolean> {
   return opened;
 }
 
-/** Deletes a stored run. @returns whether it is gone */
+/** Deletes a stored run. @returns whether it is known to be gone */
 export async function deleteRun(stored: StoredDraft): Promise<boolean> {
   if (useShare.getState().offer?.kept.id === stored.id) useShare.setState({ offer: null });
+  const wasNeverStored = localDrafts(stored.lab).some(
+    ({ name, text }) => text === stored.text && isUnstored(name),
+  );
   removeLocalCopies(stored);
-  // Without IndexedDB this fails, and yet the run is gone with its local copies.
+  // A failure does no harm if the database did not have the run, which the list shows.
   await deleteDraft(stored.id).catch(() => undefined);
-  return !(await listSavedRuns(stored.lab)).some(({ text }) => text === stored.text);
+  const { runs, isComplete } = await readSavedRuns(stored.lab);
+  return (isComplete || wasNeverStored) && !runs.some(({ text }) => text === stored.text);
 }
 
 /** Restores a run that has just been deleted. */
 export async function restoreRun(stored: StoredDraft): Promise<void> {
-  await putDraft(stored, []).catch(() => writeLocalDraft(stored));
+  await putDraft(stored, []).catch(() => {
+    reportStorageFailure(writeLocalDraft(stored));
+  });
 }
 
 /** Downloads the stored text unchanged, for a version of the app that can read it. */

@@ -135,7 +135,7 @@ describe('a talk', () => {
     for (const title of ['One', 'One', 'Two']) tab.keepTalk({ title, slides: [slide(title)] });
     const undo = tab.deleteTalk(tab.talkId());
     expect(await tab.captions()).toEqual(['One']);
-    undo();
+    undo?.();
     expect([await tab.captions(), tab.allTalks().length]).toEqual([['Two'], 2]);
   });
 });

@@ -87,10 +87,10 @@ export function startTalk(): void {
   saveAndChoose(emptyTalk());
 }
 
-/** @returns a function that brings the talk back */
-export function deleteTalk(id: string): () => string | null {
+/** @returns a function that brings the talk back, or null if the browser refuses */
+export function deleteTalk(id: string): (() => string | null) | null {
   const talk = loadTalk(id);
-  removeText(TALK_PREFIX + id);
+  if (!removeText(TALK_PREFIX + id)) return null;
   refreshTalks();
   return () => talk && saveAndChoose(talk);
 }

@@ -6,6 +6,7 @@ import { Button, IconButton } from '../../../ui/button';
 import { closeDialogs } from '../../state/dialogs';
 import { MenuButton } from '../../state/loading/menus';
 import { randomId } from '../../state/storage/drafts';
+import { notDeletedMessage } from '../../state/storage/storage';
 import { chooseTalk, storedTalkIds } from '../../state/talks';
 import { pickScenarioFile } from '../commands/pick-file';
 import { Problems } from './problems';
@@ -107,7 +108,9 @@ function TitleRow({ talk, edits }: { talk: KeptTalk; edits: Edits }) {
       saveTalkFile(talk);
     },
     'Delete talk': () => {
-      edits.offerUndo(null, `Deleted the talk “${titleOf(talk)}”.`, deleteTalk(talk.id));
+      const [what, undo] = [`the talk “${titleOf(talk)}”`, deleteTalk(talk.id)];
+      if (undo) edits.offerUndo(null, `Deleted ${what}.`, undo);
+      else edits.report(notDeletedMessage(what));
     },
   };
   return (

@@ -24,6 +24,7 @@ import styles from './own.module.css';
 import { Rename } from './rename';
 import { loadSystem, savedSystems, unreadableSystems } from '../../state/storage/systems';
 import { deleteSystem, openSavedSystem, openSystem, useOwnSystem } from '../../state/own-system';
+import { notDeletedMessage } from '../../state/storage/storage';
 import { saveFlowchart } from '../../features/mermaid/with-mermaid';
 
 const Starts = lazyComponent('The examples', async () => (await import('./starts')).Starts);
@@ -85,6 +86,10 @@ function currentSystemGroup(setDialog: (dialog: DialogId) => void): MenuGroup {
   };
   const remove = (): void => {
     const run = deleteSystem();
+    if (!run) {
+      notify(notDeletedMessage(`“${scenario.title}”`), 'bad');
+      return;
+    }
     // A notice with this tone stays until it is dismissed, so the undo button does too.
     afterRunCloses(() => notify(`Deleted “${scenario.title}”.`, 'bad', { title: 'Bring it back', run }));
   };

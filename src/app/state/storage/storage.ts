@@ -33,6 +33,8 @@ const FAILURE_MESSAGES: Readonly<Record<StorageFailure, string>> = {
 
 /** Texts that could not be stored. They last as long as the page is open. */
 const unstored = new Map<string, string>();
+/** The names that this page has seen in the storage. If the storage refuses access later, they are still in it. */
+const seenNames = new Set<string>();
 const reportedFailures = new Set<StorageFailure>();
 
 /** The text under a name; null when there is none. */
@@ -47,7 +49,9 @@ export function isUnstored(name: string): boolean {
 
 function storedText(name: string): string | null {
   try {
-    return localStorage.getItem(name);
+    const text = localStorage.getItem(name);
+    if (text !== null) seenNames.add(name);
+    return text;
   } catch {
     return null;
   }
@@ -60,6 +64,7 @@ function storedText(name: string): string | null {
 export function writeText(name: string, text: string): StorageFailure | null {
   try {
     localStorage.setItem(name, text);
+    seenNames.add(name);
     unstored.delete(name);
     return null;
   } catch (error) {
@@ -112,13 +117,31 @@ export function storageFailureOf(error: unknown): StorageFailure {
   return error instanceof DOMException && /quota/i.test(error.name) ? 'full' : 'blocked';
 }
 
-export function removeText(name: string): void {
-  unstored.delete(name);
+/** @returns false if the browser refuses to remove a text that it has stored */
+export function removeText(name: string): boolean {
   try {
     localStorage.removeItem(name);
   } catch {
-    // Without access to the storage, nothing is stored there.
+    if (seenNames.has(name)) return false;
   }
+  seenNames.delete(name);
+  unstored.delete(name);
+  return true;
+}
+
+/** Tells whether the storage can be read. If it cannot, a name that is not found may still be stored. */
+export function canReadStorage(): boolean {
+  try {
+    for (let i = 0; i < localStorage.length; i++) localStorage.getItem(localStorage.key(i) ?? '');
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** What the user is told when a deletion has failed, or cannot be verified. @param what `this run` */
+export function notDeletedMessage(what: string): string {
+  return `The browser did not delete ${what}, or could not confirm it: reload the page, and try again.`;
 }
 
 /** All keys with this prefix. */

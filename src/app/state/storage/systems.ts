@@ -62,13 +62,15 @@ export function findSavedCopy(scenario: Scenario): OwnSystem | undefined {
   return savedSystems().find((one) => JSON.stringify(one.scenario) === text);
 }
 
+function isChangedElsewhere({ id, stamp }: OwnSystem): boolean {
+  return readText(KEY_PREFIX + id) !== null && loadFields(KEY_PREFIX + id, FORMAT).stamp !== stamp;
+}
+
 /** Saves a system. If another tab has changed it meanwhile, that version stays, and this one gets a new id. */
 export function saveSystem(system: OwnSystem): OwnSystem {
-  const name = KEY_PREFIX + system.id;
-  const hasConflict = readText(name) !== null && loadFields(name, FORMAT).stamp !== system.stamp;
   const saved = {
     ...system,
-    id: hasConflict ? randomId() : system.id,
+    id: isChangedElsewhere(system) ? randomId() : system.id,
     stamp: randomId(),
     savedAtMs: Date.now(),
   };
@@ -76,6 +78,7 @@ export function saveSystem(system: OwnSystem): OwnSystem {
   return saved;
 }
 
-export function removeSystem(id: string): void {
-  removeText(KEY_PREFIX + id);
+/** Removes a system. If another tab has changed it meanwhile, that version stays. @returns whether this one is gone */
+export function removeSystem(system: OwnSystem): boolean {
+  return isChangedElsewhere(system) || removeText(KEY_PREFIX + system.id);
 }
