@@ -24,7 +24,8 @@ jobs:
       - run: npm run build
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}/
-          REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
+          # A fork starts with issues turned off.
+          REPOSITORY_URL: ${{ github.event.repository.has_issues && github.event.repository.html_url || '' }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -25,8 +25,10 @@ it('the workflow for GitHub Pages builds the site for its address', { timeout: 9
     .replace('${{ steps.pages.outputs.base_url }}', BASE_URL);
   const repository = /REPOSITORY_URL: (.*)/
     .exec(workflow)?.[1]
-    .replace('${{ github.server_url }}', 'https://example.org')
-    .replace('${{ github.repository }}', 'owner/faultline');
+    .replace(
+      "${{ github.event.repository.has_issues && github.event.repository.html_url || '' }}",
+      'https://example.org/owner/faultline',
+    );
   expect(others).toEqual([]);
 
   const copy = mkdtempSync(join(tmpdir(), 'faultline-pages-'));

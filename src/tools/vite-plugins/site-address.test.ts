@@ -29,6 +29,7 @@ it.each([
 
 it('REPOSITORY_URL is optional, may be the address of a clone, and must be a web address', () => {
   expect(repositoryAddress()).toBe('');
+  expect(repositoryAddress('')).toBe('');
   for (const end of ['', '/', '.git', ' '])
     expect(repositoryAddress(`https://example.org/a/b${end}`)).toBe('https://example.org/a/b/');
   for (const text of ['a/b', 'git@example.org:a/b.git', 'javascript:alert(1)', 'https://me@example.org/a'])
