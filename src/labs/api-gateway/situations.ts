@@ -10,15 +10,15 @@ import { loadNumber } from '../numbers';
 
 export const KONG = {
   title: 'Kong Gateway: Plugins, dynamic plugin ordering',
-  url: 'https://github.com/Kong/developer.konghq.com/blob/00f468e4dd436a50b03a2337e74aba296e3f9cd7/app/_gateway_entities/plugin.md',
+  url: 'https://github.com/Kong/developer.konghq.com/blob/bc1cd74260f0/app/_gateway_entities/plugin.md',
 };
 export const NGINX = {
   title: 'nginx: Limiting Access to Proxied HTTP Resources',
-  url: 'https://github.com/nginx/documentation/blob/0bce2f272a221b8fe8f0fd9234e6be239f0ffd12/content/nginx/admin-guide/security-controls/controlling-access-proxied-http.md',
+  url: 'https://github.com/nginx/documentation/blob/76d2906026e5/content/nginx/admin-guide/security-controls/controlling-access-proxied-http.md',
 };
 const OWASP = {
   title: 'OWASP Authentication Cheat Sheet: Account Lockout',
-  url: 'https://github.com/OWASP/CheatSheetSeries/blob/037713c6c179e96db7d4d58299e5e2aee069172d/cheatsheets/Authentication_Cheat_Sheet.md#account-lockout',
+  url: 'https://github.com/OWASP/CheatSheetSeries/blob/6b8819da79e0/cheatsheets/Authentication_Cheat_Sheet.md#account-lockout',
 };
 
 export const FLOOD = ['0s do bot flood'];

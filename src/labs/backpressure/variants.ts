@@ -22,7 +22,7 @@ export const credits: Variant = {
     says: 'producers can slow down, but not block',
     source: {
       title: 'Reactive Streams',
-      url: 'https://github.com/reactive-streams/reactive-streams-jvm/blob/006202eb877c54cf64b258a8a78328e4fb38cab6/README.md',
+      url: 'https://github.com/reactive-streams/reactive-streams-jvm/blob/v1.0.4/README.md',
     },
   },
   keywords: ['credit-based flow control'],

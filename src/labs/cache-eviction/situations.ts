@@ -11,7 +11,7 @@ export const TTL_MS = 2000;
 
 export const REDIS = {
   title: 'Redis: Key eviction',
-  url: 'https://github.com/redis/docs/blob/03ee11674a5c2d8fddaff0962b5006eee5b1df0b/content/develop/reference/eviction/index.md',
+  url: 'https://github.com/redis/docs/blob/63f31f699859/content/develop/reference/eviction/index.md',
 };
 export const CACHEKIT = {
   title: 'cachekit: Choosing a Policy',

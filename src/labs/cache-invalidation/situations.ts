@@ -26,7 +26,7 @@ const STALENESS: SituationTemplate['beside'] = {
 
 export const BACKPLANE = {
   title: 'FusionCache: Backplane',
-  url: 'https://github.com/ZiggyCreatures/FusionCache/blob/1ca05c41575fc92212adce0e6fef64ee05cb4c71/docs/Backplane.md',
+  url: 'https://github.com/ZiggyCreatures/FusionCache/blob/cfe63399fc20/docs/Backplane.md',
 };
 export const UPDATE_OR_INVALIDATE = {
   title: 'UC Berkeley, CS 258: Update versus Invalidate',
@@ -34,11 +34,11 @@ export const UPDATE_OR_INVALIDATE = {
 };
 export const TAGGING = {
   title: 'FusionCache: Tagging',
-  url: 'https://github.com/ZiggyCreatures/FusionCache/blob/013a00e289b0b4dec7884c8321d9aaa46613f22f/docs/Tagging.md',
+  url: 'https://github.com/ZiggyCreatures/FusionCache/blob/cfe63399fc20/docs/Tagging.md',
 };
-export const RFC_2068 = {
-  title: 'RFC 2068, 13.2.1: Server-Specified Expiration',
-  url: 'https://www.rfc-editor.org/rfc/rfc2068#section-13.2.1',
+export const RFC_9111 = {
+  title: 'RFC 9111, 4.2: Freshness',
+  url: 'https://httpwg.org/specs/rfc9111.html#expiration.model',
 };
 
 const WRITES = { unit: 'ratio', setting: 'clients.writeRatio', reach: 'column' } as const;
@@ -221,7 +221,7 @@ const scheduledChange: SituationTemplate = {
       ['sliding-expiry'],
     ],
     why: 'Without the bus, only the TTL ends a stale entry, unless reads extend it. The deadline wins only because it follows the change.',
-    source: RFC_2068,
+    source: RFC_9111,
   },
 };
 

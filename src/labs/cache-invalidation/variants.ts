@@ -1,6 +1,6 @@
 import type { Opening } from '../../scenario/lab/types';
 import type { KnobConditions, Variant, Variants } from '../../scenario/lab/variants';
-import { BACKPLANE, RFC_2068, situations, TAGGING, UPDATE_OR_INVALIDATE } from './situations';
+import { BACKPLANE, RFC_9111, situations, TAGGING, UPDATE_OR_INVALIDATE } from './situations';
 
 const BUILDERS_LIBRARY = {
   title: 'Amazon Builders’ Library: Caching challenges and strategies',
@@ -78,7 +78,7 @@ export const sharedDeadline: Variant = {
   title: 'Shared deadline',
   summary: 'All entries expire at the same fixed clock time, however late they were loaded.',
   brief: 'All expire at one clock time.',
-  chooseWhen: { says: 'you know when the data will change', source: RFC_2068 },
+  chooseWhen: { says: 'you know when the data will change', source: RFC_9111 },
   waives: WAIVED,
   keywords: ['scheduled expiry', 'EXPIREAT'],
   knobs: { 'apps.ttlMode': 'deadline' },

@@ -3,7 +3,7 @@ import { lasting, loadNumber, outageNumber } from '../numbers';
 
 export const DAX = {
   title: 'Amazon DynamoDB: DAX and DynamoDB consistency models',
-  url: 'https://github.com/awsdocs/amazon-dynamodb-developer-guide/blob/21cfcaf78daf2919709dd4df421bf220c537e363/doc_source/DAX.consistency.md',
+  url: 'https://github.com/awsdocs/amazon-dynamodb-developer-guide/blob/822948021fcd/doc_source/DAX.consistency.md',
 };
 export const COHERENCE = {
   title: 'Oracle Coherence: Caching Data Sources',

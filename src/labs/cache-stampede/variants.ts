@@ -5,11 +5,11 @@ import { FLEET_LOCK, RFC_5861, situations } from './situations';
 
 const COALESCING = {
   title: 'FusionCache: Cache Stampede prevention',
-  url: 'https://github.com/ZiggyCreatures/FusionCache/blob/24d5d0b4f3f5b74bf610ad51d85f4b29dd0dbd44/docs/CacheStampede.md',
+  url: 'https://github.com/ZiggyCreatures/FusionCache/blob/cfe63399fc20/docs/CacheStampede.md',
 };
 const EAGER_REFRESH = {
   title: 'FusionCache: Eager Refresh',
-  url: 'https://github.com/ZiggyCreatures/FusionCache/blob/15db70866ba3d47d1663775fdcbe3e25c882e9f4/docs/EagerRefresh.md',
+  url: 'https://github.com/ZiggyCreatures/FusionCache/blob/cfe63399fc20/docs/EagerRefresh.md',
 };
 const AZURE = {
   title: 'Azure Architecture Center: Caching guidance',

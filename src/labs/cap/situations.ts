@@ -10,7 +10,7 @@ import { lasting, outageNumber } from '../numbers';
 
 export const TAKADA = {
   title: 'Takada: Distributed Systems for Fun and Profit, chapter 2',
-  url: 'https://github.com/mixu/distsysbook/blob/1ffd2fca4f7f853b363e035c89fcea916be2104e/input/2_abstractions.md',
+  url: 'https://github.com/mixu/distsysbook/blob/4c86e54b1e60/input/2_abstractions.md',
 };
 
 const ISOLATE_NORTH = 'partition north-ap,ap1 | ap2,ap3,south-ap';

@@ -2,12 +2,12 @@ import type { SituationNumber, SituationTemplate } from '../../scenario/lab/situ
 
 export const HASH_RING = {
   title: 'Holt: Basic Hash Ring',
-  url: 'https://github.com/gholt/ring/blob/1e41ffb2c7b2ab2b2bf227f6efaef97056186e28/BASIC_HASH_RING.md',
+  url: 'https://github.com/gholt/ring/blob/76a793e37f4c/BASIC_HASH_RING.md',
 };
 
 const RENDEZVOUS = {
   title: 'Lohfink: RendezvousHash',
-  url: 'https://github.com/clohfink/RendezvousHash/blob/18d5c953b813c08d7d2d6d304ce4f39023b36afb/README.md',
+  url: 'https://github.com/clohfink/RendezvousHash/blob/9596051bf717/README.md',
 };
 
 export const HRW = { title: 'HRW: README and benchmarks', url: 'https://hex.pm/packages/hrw/0.1.0/files' };

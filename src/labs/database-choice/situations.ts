@@ -7,7 +7,7 @@ export const AZURE = {
 
 const KLEPPMANN = {
   title: 'Kleppmann: Designing Data-Intensive Applications, chapter 2 (a reader’s notes)',
-  url: 'https://github.com/keyvanakbary/learning-notes/blob/041d762165ecf5802f2f8b02284740e08b76fa9e/books/designing-data-intensive-applications.md',
+  url: 'https://github.com/keyvanakbary/learning-notes/blob/ce15cdc2f516/books/designing-data-intensive-applications.md',
 };
 
 /** More load than any database can serve, so that throughput is capacity. */

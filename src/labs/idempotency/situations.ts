@@ -11,7 +11,7 @@ const doubleCharges: SituationFigure = {
 
 export const IDEMPO = {
   title: 'Idempo: idempotency keys in memory, in the database or in Redis',
-  url: 'https://github.com/julik/idempo/blob/22b4f0588f302ad3eafdfe62b8381523690af2e0/README.md',
+  url: 'https://github.com/julik/idempo/blob/55715b4dee24/README.md',
 };
 
 export const AMAZON = {

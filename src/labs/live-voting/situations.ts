@@ -3,11 +3,11 @@ import { outageNumber } from '../numbers';
 
 export const STORM = {
   title: 'Apache Storm: Common topology patterns',
-  url: 'https://github.com/apache/storm/blob/35abc6856ccc36ac73630380ff6a35747e910525/docs/Common-patterns.md',
+  url: 'https://github.com/apache/storm/blob/73da988d9ac3/docs/Common-patterns.md',
 };
 const KAFKA = {
   title: 'Kafka Streams: Architecture',
-  url: 'https://github.com/apache/kafka/blob/04afc577293de1b96cb6506c6fc6d03822e8d7e2/docs/streams/architecture.html',
+  url: 'https://github.com/apache/kafka/blob/3.8.0/docs/streams/architecture.html',
 };
 
 const TRAFFIC = { unit: 'perSec', from: 10, to: 1000, setting: 'voters.ratePerSec' } as const;

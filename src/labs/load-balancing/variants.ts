@@ -7,7 +7,7 @@ const ALB = {
 };
 const NGINX_GUIDE = {
   title: 'nginx: HTTP Load Balancing',
-  url: 'https://github.com/nginx/documentation/blob/00ddd2b026fc2d0c4b32153e0a3e43260de06604/content/nginx/admin-guide/load-balancer/http-load-balancer.md',
+  url: 'https://github.com/nginx/documentation/blob/76d2906026e5/content/nginx/admin-guide/load-balancer/http-load-balancer.md',
 };
 
 export const leastConnections: Variant = {

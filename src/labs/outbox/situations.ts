@@ -3,7 +3,7 @@ import { lasting, outageNumber } from '../numbers';
 
 export const DEBEZIUM = {
   title: 'Debezium: Features',
-  url: 'https://github.com/debezium/debezium/blob/207e199fe576b0b1e41d704ed8d8c81ed1118646/documentation/modules/ROOT/pages/features.adoc',
+  url: 'https://github.com/debezium/debezium/blob/v3.6.0.Final/documentation/modules/ROOT/pages/features.adoc',
 };
 
 const rate: SituationNumber = {

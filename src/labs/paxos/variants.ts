@@ -3,7 +3,7 @@ import { FLEXIBLE_PAXOS, PARTITION, situations } from './situations';
 
 const TAKADA = {
   title: 'Takada: Distributed Systems for Fun and Profit, chapter 2',
-  url: 'https://github.com/mixu/distsysbook/blob/1ffd2fca4f7f853b363e035c89fcea916be2104e/input/2_abstractions.md',
+  url: 'https://github.com/mixu/distsysbook/blob/4c86e54b1e60/input/2_abstractions.md',
 };
 
 const code = ['countPromise', 'countVote'];

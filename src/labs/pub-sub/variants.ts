@@ -40,7 +40,7 @@ export const variants: Variants = {
         says: 'the next message soon replaces a lost one',
         source: {
           title: 'NATS: When to use Core NATS',
-          url: 'https://github.com/nats-io/nats.docs/blob/256141660cc4bd190ba43e92718d0649de1b7e4c/using-nats/jetstream/develop_jetstream.md',
+          url: 'https://github.com/nats-io/nats.docs/blob/98856081c884/using-nats/jetstream/develop_jetstream.md',
         },
       },
       keywords: ['ephemeral subscription'],

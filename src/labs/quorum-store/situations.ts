@@ -8,7 +8,7 @@ import { lasting, outageNumber } from '../numbers';
 
 export const RIAK = {
   title: 'Riak KV: Replication Properties',
-  url: 'https://github.com/basho/basho_docs/blob/3926c731966e3c9f418acd375165633b4fae82fe/content/riak/kv/2.2.3/developing/app-guide/replication-properties.md',
+  url: 'https://github.com/basho/basho_docs/blob/6409dd9c93b0/content/riak/kv/2.2.3/developing/app-guide/replication-properties.md',
 };
 
 /** It separates s3 from s1 and s5, the other replicas of the lesson's only key. Clients reach both sides. */

@@ -8,7 +8,7 @@ const CASSANDRA = {
 
 const TAKADA = {
   title: 'Takada: Distributed Systems for Fun and Profit, chapter 5',
-  url: 'https://github.com/mixu/distsysbook/blob/0d11e6159d96853c93ccac369787dcf39e74d5d0/input/5_eventual.md',
+  url: 'https://github.com/mixu/distsysbook/blob/4c86e54b1e60/input/5_eventual.md',
 };
 
 /** What a level gives up if its reads and writes need not meet. */

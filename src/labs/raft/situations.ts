@@ -17,7 +17,7 @@ const STALE_READS: MetricFigure = {
 
 export const DISSERTATION = {
   title: 'Ongaro: Consensus: Bridging Theory and Practice, chapter 6',
-  url: 'https://github.com/ongardie/dissertation/blob/2996601b0eccaa5eb379353cfc1fca3f1ff1dd92/clients/clients.tex',
+  url: 'https://github.com/ongardie/dissertation/blob/0c10ea1b53d7/clients/clients.tex',
 };
 
 export const CONSUL = {

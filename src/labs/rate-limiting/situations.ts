@@ -8,7 +8,7 @@ import { loadNumber } from '../numbers';
 
 export const LIMITS = {
   title: 'limits: Rate limiting strategies',
-  url: 'https://github.com/alisaifee/limits/blob/0b473c25ba376cf338edcf016c76b5ae305c2f66/doc/source/strategies.rst',
+  url: 'https://github.com/alisaifee/limits/blob/f7d1eef524a5/doc/source/strategies.rst',
 };
 export const AWS = {
   title: 'Amazon API Gateway: Throttle requests to your REST APIs',
@@ -16,7 +16,7 @@ export const AWS = {
 };
 export const NGINX = {
   title: 'nginx: Limiting Access to Proxied HTTP Resources',
-  url: 'https://github.com/nginx/documentation/blob/0bce2f272a221b8fe8f0fd9234e6be239f0ffd12/content/nginx/admin-guide/security-controls/controlling-access-proxied-http.md',
+  url: 'https://github.com/nginx/documentation/blob/76d2906026e5/content/nginx/admin-guide/security-controls/controlling-access-proxied-http.md',
 };
 
 const WINDOWS = ['sliding-window-log', 'sliding-window-counter', 'fixed-window'];

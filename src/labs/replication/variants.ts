@@ -3,7 +3,7 @@ import { MYSQL, situations } from './situations';
 
 const PATRONI = {
   title: 'Patroni: Replication modes',
-  url: 'https://github.com/patroni/patroni/blob/d701f7b9c3d7e8cb400092d30170ff507697bce9/docs/replication_modes.rst',
+  url: 'https://github.com/patroni/patroni/blob/v4.1.4/docs/replication_modes.rst',
 };
 
 const code = ['acknowledgeUpTo'];

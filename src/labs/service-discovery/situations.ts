@@ -55,7 +55,7 @@ const failedRequests: SituationFigure = {
 
 export const EUREKA_LEASE = {
   title: 'Netflix Eureka: getLeaseExpirationDurationInSeconds',
-  url: 'https://github.com/Netflix/eureka/blob/1f41854aad2301bf3f2927a4f9a2a2b0cb9375c4/eureka-client/src/main/java/com/netflix/appinfo/EurekaInstanceConfig.java',
+  url: 'https://github.com/Netflix/eureka/blob/v2.0.6/eureka-client/src/main/java/com/netflix/appinfo/EurekaInstanceConfig.java',
 };
 
 const SERVER_SIDE_DISCOVERY = {

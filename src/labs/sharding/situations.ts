@@ -14,7 +14,7 @@ export const AZURE = {
 
 export const HASH_RING = {
   title: 'Holt: Basic Hash Ring',
-  url: 'https://github.com/gholt/ring/blob/1e41ffb2c7b2ab2b2bf227f6efaef97056186e28/BASIC_HASH_RING.md',
+  url: 'https://github.com/gholt/ring/blob/76a793e37f4c/BASIC_HASH_RING.md',
 };
 
 /** The lab has one more machine, which can join. */

@@ -2,7 +2,7 @@ import type { SituationNumber, SituationTemplate } from '../../scenario/lab/situ
 
 export const KLEPPMANN = {
   title: 'Kleppmann: Designing Data-Intensive Applications, chapter 1 (a reader’s notes)',
-  url: 'https://github.com/keyvanakbary/learning-notes/blob/041d762165ec/books/designing-data-intensive-applications.md',
+  url: 'https://github.com/keyvanakbary/learning-notes/blob/ce15cdc2f516/books/designing-data-intensive-applications.md',
 };
 export const FEEDING_FRENZY = {
   title: 'Silberstein and others: Feeding Frenzy (summary and abstract)',

@@ -7,7 +7,7 @@ import { errorRateNumber, lasting, loadNumber, outageNumber } from '../numbers';
 
 export const SQS_DEAD_LETTERS = {
   title: 'Amazon SQS Developer Guide: Dead-letter queues',
-  url: 'https://github.com/awsdocs/amazon-sqs-developer-guide/blob/0311141f627a299f9108367bc57bf5d0aeeb7d0e/doc_source/sqs-dead-letter-queues.md',
+  url: 'https://github.com/awsdocs/amazon-sqs-developer-guide/blob/39de636dd410/doc_source/sqs-dead-letter-queues.md',
 };
 
 /** That of the consumers at the start. A worker is also busy while it waits for the ledger. */
@@ -121,7 +121,7 @@ export const situations: readonly SituationTemplate[] = [
       why: 'A queue cannot tell a lost ack from a crash, so it redelivers a finished job. Consumers must be idempotent.',
       source: {
         title: 'RabbitMQ: Reliability Guide',
-        url: 'https://github.com/rabbitmq/rabbitmq-website/blob/3afc34cfc5dc3013b7f4b487fe96d410cbbe6697/docs/reliability.md',
+        url: 'https://github.com/rabbitmq/rabbitmq-website/blob/0acf2a429b51/versioned_docs/version-4.3/reliability.md',
       },
     },
   },
