@@ -86,6 +86,24 @@ test('the further tools are accessible in both themes', async ({ page }) => {
   }
 });
 
+test('the first instruction of an armed tool is written to a live region that exists before it', async ({
+  page,
+}) => {
+  await openAt(page, 'load-balancing', 1);
+  const session = await page.context().newCDPSession(page);
+  const announced = async (): Promise<unknown[]> => {
+    const { result } = await session.send('Runtime.evaluate', {
+      expression: 'document.querySelector("body > [aria-live=polite]")',
+    });
+    const { objectId } = result;
+    const { nodes } = await session.send('Accessibility.queryAXTree', { objectId, role: 'StaticText' });
+    return nodes.map(({ name }): unknown => name?.value);
+  };
+  await workbench(page).fault('Crash').click();
+  await expect(page.getByRole('group', { name: 'Armed fault' })).toBeVisible();
+  await expect.poll(announced).toContain('Choose a node to crash its host.');
+});
+
 test('three keys lead to an action bar, Esc leads back, and digits select by name', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);

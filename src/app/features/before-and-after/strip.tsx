@@ -2,6 +2,7 @@
 import { Check, Ellipsis, TriangleAlert } from 'lucide-react';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { announceOnMount } from '../../../ui/announce';
 import { Button, IconButton } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
 import type { MenuItem } from '../../../ui/menu';
@@ -87,7 +88,7 @@ function Result({ changes }: { changes: string }): ReactNode {
   return (
     <>
       <div className={styles.words}>
-        <h2 aria-live="polite">
+        <h2 aria-live="polite" ref={announceOnMount}>
           {violation === undefined
             ? hasSeeds
               ? overallVerdict(leading)

@@ -10,6 +10,7 @@ import { formatNumber } from '../../../compare/shared/numbers';
 import { sentenceOf } from '../../../compare/shared/sentence';
 import { formatCell, formatRange, markText, remarksOf, spokenCell } from '../../../compare/shared/text';
 import type { Lab } from '../../../scenario/lab/types';
+import { announceOnMount } from '../../../ui/announce';
 import { CurvePlot } from './curve-plot';
 import styles from './curve.module.css';
 import { LineKey } from './line-symbol';
@@ -49,7 +50,7 @@ export function CurveFigure(props: CurveFigureProps): ReactNode {
     <div className={styles.figure} aria-busy={curve.findings === null}>
       <div className={styles.heading}>{heading}</div>
       <CurvePlot {...{ curvePlan, curve, isEditable }} selected={pointed ?? best} hasLines={isRevealed} />
-      <p className={styles.sentence} role="status">
+      <p className={styles.sentence} role="status" ref={announceOnMount}>
         {sentence?.map((part, i) =>
           typeof part === 'string' ? <Fragment key={i}>{part}</Fragment> : <b key={i}>{part.strong}</b>,
         )}

@@ -12,6 +12,7 @@ import {
   MARKS_LEGEND,
 } from '../../../compare/shared/text';
 import type { ComparePlace } from '../../../scenario/lab/compare-path';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { useWindowWidth } from '../../../ui/use-media';
 import { showInCompare } from '../../state/compare-tab';
@@ -99,7 +100,9 @@ export function MatrixView({
         <StoppedRuns {...{ problem, retry }} />
       ) : (
         <p title={MARKS_LEGEND}>
-          <span role="status">{isBusy ? 'Running…' : describeSeeds(comparison)}</span>{' '}
+          <span role="status" ref={announceOnMount}>
+            {isBusy ? 'Running…' : describeSeeds(comparison)}
+          </span>{' '}
           {isBusy ? progressOf(plan, columns) : hintOn(columns, !pageLink, !opened)}{' '}
           <Legend columns={shown} />
         </p>
@@ -133,7 +136,9 @@ export function MatrixView({
       </Scroller>
       {guessing && (
         <div className={styles.guess}>
-          <p role="status">{guessing.status}</p>
+          <p role="status" ref={announceOnMount}>
+            {guessing.status}
+          </p>
           {guessing.button}
         </div>
       )}

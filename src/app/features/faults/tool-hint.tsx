@@ -2,6 +2,7 @@
 import { List } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { announceOnMount } from '../../../ui/announce';
 import { Button, IconButton } from '../../../ui/button';
 import type { MenuGroup } from '../../../ui/menu';
 import { useMedia } from '../../../ui/use-media';
@@ -54,7 +55,7 @@ function CrashChoices({ verb }: ChoicesProps): ReactNode {
       {verb === null ? (
         <MenuButton groups={nodeMenu} button={<Button look="primary">Choose a node</Button>} />
       ) : (
-        <p role="status">
+        <p role="status" ref={announceOnMount}>
           <span aria-hidden="true">{verb} a node to</span>
           <span className="visually-hidden">Choose a node to {chosenWords}.</span>
         </p>
@@ -107,7 +108,7 @@ function PartitionChoices({ verb }: ChoicesProps): ReactNode {
   const isReady = side.length > 0 && hasOthers;
   return (
     <>
-      <p className={styles.instruction} role="status">
+      <p className={styles.instruction} role="status" ref={announceOnMount}>
         {instruction}
       </p>
       <Button

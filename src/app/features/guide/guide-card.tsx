@@ -4,6 +4,7 @@ import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
 import { useContext, useEffect, useRef, type ReactNode } from 'react';
 import type { NarrationPart } from '../../../protocol/messages';
 import { isOutage, stopUs } from '../../../scenario/formats/guides/guide';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../drawing/text/format';
@@ -80,7 +81,7 @@ function Card(at: AtStop) {
   return (
     <section ref={card} className={styles.card} aria-label="Guide" tabIndex={-1}>
       <div className={styles.columns}>
-        <div className={styles.column} aria-live="polite">
+        <div className={styles.column} aria-live="polite" ref={announceOnMount}>
           {isPlaying ? (
             <PlayingText {...at} />
           ) : (

@@ -11,6 +11,7 @@ import {
   judgedWords,
   type Judged,
 } from '../../../scenario/formats/guides/guide-goal';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { lessonFor } from '../../state/lesson/store';
 import { formatSince } from '../../../drawing/text/format';
@@ -119,7 +120,7 @@ export function GoalForm({
             />
           ))}
           {baseline?.at === context && (
-            <div className={styles.callout} role="status">
+            <div className={styles.callout} role="status" ref={announceOnMount}>
               <p>
                 Unchanged, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
                 <b>

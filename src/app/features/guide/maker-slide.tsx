@@ -2,6 +2,7 @@
 import { Plus, Trash2, X } from 'lucide-react';
 import type { GuideAnswer } from '../../../scenario/formats/guides/guide';
 import { GUIDE_LIMITS } from '../../../scenario/formats/guides/guide-file';
+import { announceOnMount } from '../../../ui/announce';
 import { Button, IconButton } from '../../../ui/button';
 import { formatSince } from '../../../drawing/text/format';
 import { labelOf } from '../../state/run/naming';
@@ -174,7 +175,7 @@ function Prediction({
       {isOwn && wording}
       {question && !isOwn && (
         <>
-          <p className={styles.hint} role="status">
+          <p className={styles.hint} role="status" ref={announceOnMount}>
             Correct answer, by the next slide:{' '}
             <b>{currentAnswer === undefined ? (suggestions ? 'none' : '…') : textOf(currentAnswer)}</b>
           </p>

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { ARROW_CHOICES, BOX_CHOICES, type Choice, type Choices } from '../../../builder/mermaid/choices';
 import { fromMermaid, type Imported } from '../../../builder/mermaid/from-mermaid';
 import { HEADS, type Row } from '../../../builder/mermaid/rows';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { kinds } from '../../state/kinds';
@@ -71,7 +72,9 @@ export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
         </table>
         <footer>
           {errorMessage === null ? (
-            <p role="status">{imported.notes.join(' ')}</p>
+            <p role="status" ref={announceOnMount}>
+              {imported.notes.join(' ')}
+            </p>
           ) : (
             <p role="alert">{errorMessage}</p>
           )}

@@ -23,6 +23,7 @@ import { PALETTE } from '../../../scenario/cards/palette';
 import { currentBranch } from '../../../run/shared/log';
 import { nameFor } from '../../../scenario/formats/file-names';
 import type { Scenario } from '../../../scenario/system/types';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { Dialog } from '../../../ui/dialog';
@@ -85,7 +86,9 @@ export function ChallengeMaker() {
       {captured && initial && verdict && !problem ? (
         <Form made={captured} first={initial} measured={verdict} />
       ) : (
-        <p role="status">{problem ?? 'Measuring your system…'}</p>
+        <p role="status" ref={announceOnMount}>
+          {problem ?? 'Measuring your system…'}
+        </p>
       )}
     </Dialog>
   );
@@ -293,7 +296,11 @@ function ChallengeSharing({
   return (
     <div className={classes(styles.actions, styles.sticky)}>
       <div className={styles.callout}>
-        <p role="status" className={classes((!checked.ok || (isDone && !verdict?.passes)) && styles.error)}>
+        <p
+          role="status"
+          ref={announceOnMount}
+          className={classes((!checked.ok || (isDone && !verdict?.passes)) && styles.error)}
+        >
           {checked.ok ? (failure ?? says) : checked.problem}
         </p>
         {isTrivial && (

@@ -1,6 +1,7 @@
 /** One of a lab's scripted experiments: its prediction, a button that runs it, and whether the prediction held. */
 import { Check, Play, X } from 'lucide-react';
 import type { Experiment } from '../../../scenario/lab/types';
+import { announceOnMount } from '../../../ui/announce';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../drawing/text/format';
@@ -42,7 +43,7 @@ export function ExperimentItem({ experiment }: { experiment: Experiment }) {
           <Progress untilSec={experiment.untilSec} beside={trial.beside?.title ?? null} />
         )}
         {verdict && (
-          <p className={verdict.held ? styles.held : styles.broken} role="status">
+          <p className={verdict.held ? styles.held : styles.broken} role="status" ref={announceOnMount}>
             {verdict.held ? 'Held' : 'Did not hold'}: {verdict.says}
           </p>
         )}

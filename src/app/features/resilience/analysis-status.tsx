@@ -1,4 +1,5 @@
 /** Shows the status of a background analysis: its headline, a progress bar, and a button to stop or restart it. */
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import styles from './breaking.module.css';
 import type { AnalysisStatus } from './use-analysis';
@@ -23,7 +24,7 @@ interface Props<T> extends ProgressProps<T> {
 export function AnalysisHeadline<T>({ status, toggle, description, says }: Props<T>) {
   return (
     <>
-      <p className={styles.headline} role="status">
+      <p className={styles.headline} role="status" ref={announceOnMount}>
         {status.is === 'working' ? description : status.is === 'done' ? says(status.result) : status.says}
       </p>
       <Progress status={status} toggle={toggle} />

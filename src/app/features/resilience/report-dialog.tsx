@@ -5,6 +5,7 @@ import type { Report, Sample } from '../../../report/shared/findings';
 import { makeReport } from '../../../report/shared/report';
 import { describeReportMethod, describeSample, NO_REPORT } from '../../../report/shared/report-words';
 import type { ResiliencePlan } from '../../../report/shared/jobs';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import {
   closeDialogs,
@@ -169,7 +170,7 @@ function Conclusion({ status }: { status: AnalysisStatus<Findings> }) {
   const caveats = report ? listCaveats(report) : [];
   return (
     <>
-      <p className={styles.headline} role="status">
+      <p className={styles.headline} role="status" ref={announceOnMount}>
         {status.is === 'working' ? (
           'Each component is taken down and slowed down. Then the load is increased.'
         ) : status.is === 'failed' || status.is === 'refused' ? (

@@ -1,5 +1,6 @@
 /** A full-width status banner with action buttons. */
 import type { ReactNode } from 'react';
+import { announceOnMount } from '../../../ui/announce';
 import styles from './moment-bar.module.css';
 
 export function Banner({
@@ -12,7 +13,7 @@ export function Banner({
   children?: ReactNode;
 }) {
   return (
-    <div className={styles.banner} role="status">
+    <div className={styles.banner} role="status" ref={announceOnMount}>
       <p title={`${warning ?? ''} ${text}`.trim()}>
         {warning !== null && <strong className={styles.warning}>{warning} </strong>}
         {text}

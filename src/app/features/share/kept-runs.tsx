@@ -1,6 +1,7 @@
 /** The dialog that lists a lab's autosaved runs, where the user can open or delete them. */
 import { FileDown, Trash2 } from 'lucide-react';
 import { useState } from 'react';
+import { announceOnMount } from '../../../ui/announce';
 import { Button, IconButton } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { StorageNote } from '../backup/storage-note';
@@ -57,7 +58,9 @@ function Row({ run, time, isOnScreen }: { run: ListedDraft; time: string; isOnSc
   if (deleted) {
     return (
       <li>
-        <p>The run of {time} is deleted.</p>
+        <p role="status" ref={announceOnMount}>
+          The run of {time} is deleted.
+        </p>
         <Button
           size="small"
           onClick={() => {

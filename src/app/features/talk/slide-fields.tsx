@@ -1,5 +1,6 @@
 /** The texts of a slide, and whether the slide before plays on to it. Each change is stored at once. */
 import { canPlayOn, isRunSlide, TALK_LIMITS, type TalkSlide } from '../../../scenario/formats/talks/talk';
+import { announceOnMount } from '../../../ui/announce';
 import { changeSlide } from './store';
 import type { KeptSlide, KeptTalk } from './stored';
 import styles from './talk-editor.module.css';
@@ -71,7 +72,12 @@ function TextField({ label, onChange, ...rest }: TextFieldProps) {
     <label>
       <span>
         {label}
-        {rest.value.length >= rest.maxLength && <b role="status"> (at most {rest.maxLength} characters)</b>}
+        {rest.value.length >= rest.maxLength && (
+          <b role="status" ref={announceOnMount}>
+            {' '}
+            (at most {rest.maxLength} characters)
+          </b>
+        )}
       </span>
       <textarea
         {...rest}

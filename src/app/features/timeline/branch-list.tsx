@@ -5,6 +5,7 @@ import { ChartSpline, Pencil, Trash2 } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { Branch, InputLog } from '../../../protocol/messages';
 import { sharedUntilUs } from '../../../run/shared/log';
+import { announceOnMount } from '../../../ui/announce';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatMoment, formatSince } from '../../../drawing/text/format';
@@ -183,7 +184,7 @@ function DivergenceNote() {
   const { title, divergence } = overlay;
   const sharedUs = sharedUntilUs(log, log.current, overlay.branch);
   return (
-    <div className={styles.divergenceNote} role="status">
+    <div className={styles.divergenceNote} role="status" ref={announceOnMount}>
       {divergence ? (
         describeDivergence(divergence, `“${currentTitle}”`, `“${title}”`).map((line) => (
           <p key={line}>{line}</p>

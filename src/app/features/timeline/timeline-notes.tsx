@@ -5,6 +5,7 @@
 import type { CSSProperties } from 'react';
 import { cssPercent } from '../../../drawing/text/format';
 import { forecastRange } from '../../../drawing/charts/ranges';
+import { announceOnMount } from '../../../ui/announce';
 import { useTimelineFocus } from '../../charts/slider/timeline-range';
 import { runLabelsOf } from '../../../drawing/text/lesson-narration';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
@@ -39,7 +40,9 @@ export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
     <>
       {forecast && (
         <div className={styles.forecast} style={spanStyle(nowUs, forecastRange(nowUs).toUs)}>
-          <span role="status">{forecast.change}</span>
+          <span role="status" ref={announceOnMount}>
+            {forecast.change}
+          </span>
         </div>
       )}
       {currentStep && comparedLabel !== undefined && (

@@ -2,6 +2,7 @@
 import { useState, type MouseEvent } from 'react';
 import { Link } from 'wouter';
 import type { Exercise } from '../../../exercises/shared/list';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { labTitle } from '../../features/share/title';
 import { API } from './api';
@@ -72,7 +73,7 @@ export function Hints({ exercise: { hints } }: { exercise: Exercise }) {
   return (
     <>
       {hints.slice(0, hintCount).map((text, i) => (
-        <p key={text} role="status">
+        <p key={text} role="status" ref={announceOnMount}>
           <b>Hint {i + 1}.</b> <Prose text={text} />
         </p>
       ))}

@@ -10,6 +10,7 @@ import { exercises, type Exercise } from '../../../exercises/shared/list';
 import type { Checking } from '../../../exercises/shared/types';
 import { counted } from '../../../scenario/text/wording';
 import { LONG_RUNS_NOTE } from '../../../exercises/shared/tasks';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { formatWithUnit } from '../../../drawing/text/format';
 import { NarrationBar } from '../../features/narration/narration-bar';
@@ -97,6 +98,7 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
       <div className="code-head">
         <p
           role="status"
+          ref={announceOnMount}
           aria-busy={check?.isRunning === true && !failure}
           data-is={
             check?.problem ? 'problem' : isStale ? 'open' : failure ? 'failed' : (now?.verdict ?? 'open')

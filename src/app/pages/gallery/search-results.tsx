@@ -1,5 +1,6 @@
 /** The search results on the front page. */
 import { useMemo, useState, type ReactNode } from 'react';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { linkOf } from '../../features/search/link';
 import { useTextIndex } from '../../features/search/load-index';
@@ -21,7 +22,7 @@ export function SearchResults({ text }: { text: string }): ReactNode {
   return (
     <>
       <div className={styles.results}>
-        <p role="status">
+        <p role="status" ref={announceOnMount}>
           {loaded.state === 'loading' ? (
             'Searching…'
           ) : results[0] ? (

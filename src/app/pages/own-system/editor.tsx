@@ -1,6 +1,7 @@
 /** Connects the builder to the open user-built system. */
 import { Zap } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { ReportButton } from '../../features/resilience/report-button';
 import { openResilienceDialog } from '../../state/dialogs';
@@ -24,7 +25,9 @@ export function Editor() {
   );
   const banner = resumePlan && scenario.nodes.length > 0 && (
     <>
-      <p role="status">{resumePlan.says}</p>
+      <p role="status" ref={announceOnMount}>
+        {resumePlan.says}
+      </p>
       {resumePlan.from && (
         <Button
           size="small"

@@ -1,5 +1,6 @@
 /** Transient notifications in the top bar. */
 import { useEffect, type ReactNode } from 'react';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { DismissButton } from '../../../ui/dismiss-button';
@@ -32,7 +33,7 @@ function NewVersion() {
   const activate = useNewVersion((state) => state.activate);
   if (!activate) return null;
   return (
-    <div className={classes(styles.notice, styles.calm)} role="status">
+    <div className={classes(styles.notice, styles.calm)} role="status" ref={announceOnMount}>
       <span>There is a new version of Faultline.</span>
       <Button size="small" onClick={activate}>
         Use it now
@@ -58,7 +59,11 @@ function NoticeLine({ notice, isOutdated }: { notice: Notice; isOutdated: boolea
   }, [id, text, tone]);
   if (isOutdated) return null;
   return (
-    <div className={classes(styles.notice, styles[tone])} role={tone === 'bad' ? 'alert' : 'status'}>
+    <div
+      className={classes(styles.notice, styles[tone])}
+      role={tone === 'bad' ? 'alert' : 'status'}
+      ref={tone === 'bad' ? undefined : announceOnMount}
+    >
       <span>{text}</span>
       {action && (
         <Button

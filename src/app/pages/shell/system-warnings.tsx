@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { releasedRevision } from '../../../labs/index';
 import { OWN_LAB } from '../../../scenario/system/types';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { DismissButton } from '../../../ui/dismiss-button';
@@ -32,7 +33,7 @@ export function SystemWarnings() {
   }, [spec]);
   if (warnings.length === 0) return null;
   return (
-    <div className={classes(styles.notice, styles.warn)} role="status">
+    <div className={classes(styles.notice, styles.warn)} role="status" ref={announceOnMount}>
       <span>{warnings[0]}</span>
       {warnings.length > 1 && (
         <Button

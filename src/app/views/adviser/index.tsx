@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { create } from 'zustand';
 import { sum } from '../../../kernel/shared/numbers';
 import type { Adviser } from '../../../nodes/stores/view';
+import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { useViewData } from '../cluster/use-view-data';
@@ -89,7 +90,7 @@ function Ranking({ advice }: { advice: Advice }) {
   const mostPoints = sum(criteria.map(({ answers, chosen }) => answers[chosen]?.weight ?? 0));
   return (
     <div className={styles.result}>
-      <div role="status">
+      <div role="status" ref={announceOnMount}>
         <h2>The {ranking[0]?.name} database fits best</h2> <p>{reason}</p>
       </div>
       <ol className={styles.ranking}>

@@ -1,6 +1,7 @@
 /** Shows one HTTP request and its response. */
 import type { ExchangeView } from '../../../nodes/display/view';
 import { formatMoment } from '../../../drawing/text/format';
+import { announceOnMount } from '../../../ui/announce';
 import { findBearerToken } from './draft';
 import styles from './exchange.module.css';
 import { toneOf } from './tone';
@@ -17,7 +18,7 @@ export function Messages({ exchange, isTyped }: { exchange: ExchangeView; isType
   const token = findBearerToken(request);
   return (
     <>
-      <div role="status" aria-label="Response">
+      <div role="status" ref={announceOnMount} aria-label="Response">
         {typeof status === 'string' ? (
           <p data-tone={toneOf(exchange)}>{NO_RESPONSE_TEXT[status]}</p>
         ) : (

@@ -2,6 +2,7 @@
 import { Code, Play, Power, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { Replay, RequestResult } from '../../../../protocol/messages';
+import { announceOnMount } from '../../../../ui/announce';
 import { Button } from '../../../../ui/button';
 import { formatSince } from '../../../../drawing/text/format';
 import { CaptionText } from '../../../diagram/replay/caption-text';
@@ -36,7 +37,7 @@ export function FollowPanel({ replay, result }: FollowProps): ReactNode {
   const hasEnded = index >= result.caption;
   return (
     <>
-      <p className={styles.sentence} aria-live="polite">
+      <p className={styles.sentence} aria-live="polite" ref={announceOnMount}>
         <CaptionText says={withKeyNames(says, keys)} index={index} />
       </p>
       <div className={styles.actions}>

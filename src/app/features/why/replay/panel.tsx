@@ -5,6 +5,7 @@
 import { ArrowRight, Check, List, Shuffle, X } from 'lucide-react';
 import { useEffect } from 'react';
 import type { Replay } from '../../../../protocol/messages';
+import { announceOnMount } from '../../../../ui/announce';
 import { Button } from '../../../../ui/button';
 import { classes } from '../../../../ui/classes';
 import { formatSince } from '../../../../drawing/text/format';
@@ -48,7 +49,12 @@ export function Panel({ replay }: { replay: Replay }) {
         <h2 tabIndex={-1}>{question}</h2>
         <p>{request ? 'One request, played again from its start.' : 'No single request shows it.'}</p>
       </header>
-      <ol className={isOnDiagram ? 'visually-hidden' : styles.list} aria-label="Captions" aria-live="polite">
+      <ol
+        className={isOnDiagram ? 'visually-hidden' : styles.list}
+        aria-label="Captions"
+        aria-live="polite"
+        ref={announceOnMount}
+      >
         {captions.slice(0, index + 1).map(({ says }, i) => (
           <li key={`${i} ${says}`} className={styles.caption} aria-current={i === index ? 'step' : undefined}>
             <CaptionText says={says} index={i} />
