@@ -61,21 +61,11 @@ function attempts(seen: Clients): Attempts {
   return { ...all, rows };
 }
 
-const BUDGET_WORDS = {
-  requests: { earns: 'request earns', earn: 'requests earn', drain: 'a retry costs one' },
-  successes: {
-    earns: 'success earns',
-    earn: 'successes earn',
-    drain: 'a failure costs one; no retries at half',
-  },
-};
-
 function budget({ node }: Clients): Vessel | null {
   const retry = policyStateOf(node, 'request', RETRY);
   if (!retry) return null;
   const { budget: isOn, budgetRule, budgetRatio, budgetTokens } = retry.settings;
   const earning = Math.round(10 / budgetRatio) / 10;
-  const { earns, earn, drain } = BUDGET_WORDS[budgetRule];
   return {
     is: 'vessel',
     name: 'retry budget',
@@ -83,8 +73,12 @@ function budget({ node }: Clients): Vessel | null {
     isOff: !isOn,
     level: retry.budget.balance / 1000,
     limit: budgetTokens,
-    ...(budgetRatio > 0 && { refill: `${counted(earning, earns, earn)} one token` }),
-    drain,
+    ...(budgetRatio > 0 && { refill: `${counted(earning, 'request earns', 'requests earn')} one token` }),
+    drain: 'a retry costs one',
+    ...(budgetRule === 'successes' && {
+      refill: `retries need over ${budgetTokens / 2} tokens`,
+      drain: 'a failure costs one',
+    }),
   };
 }
 
