@@ -23,7 +23,7 @@ const ENTRIES = [
   /^drawing\/widgets\/[^/]+\/draw\.ts$/,
   /^nodes\/toolkit\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/invariants\/[^/]+\.ts$/,
-  /^labs\/[^/]+\/(card|keywords|lab|lesson|claims|guide|talk|figures)\.ts$/,
+  /^labs\/[^/]+\/(card|keywords|thumbnail|lab|lesson|claims|guide|talk|figures)\.ts$/,
   /^labs\/outages\/[^/]+\/(card|facts|lab|guide)\.ts$/,
   /^app\/views\/[^/]+\/index\.tsx$/,
 ];

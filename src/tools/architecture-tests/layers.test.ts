@@ -17,6 +17,8 @@ const GLOB_FILES = [
   'labs/figures.ts',
   'labs/released.ts',
   'labs/keywords.ts',
+  'labs/thumbnails.ts',
+  'labs/former-questions.ts',
   'library/at-hand.ts',
   'drawing/widgets/renderers.ts',
   'app/pages/own-system/starts.tsx',

@@ -18,9 +18,7 @@ describe('shared code knows no single system', () => {
     const wrong = sources
       // The gallery names labs, and a lab may have the name of a kind.
       .filter(
-        ({ isTest, path }) =>
-          !isTest &&
-          /^(run|worker|frames|drawing|app)\/(?!pages\/gallery\/|features\/thumbnails\/)/.test(path),
+        ({ isTest, path }) => !isTest && /^(run|worker|frames|drawing|app)\/(?!pages\/gallery\/)/.test(path),
       )
       .flatMap(({ path, text }) => (text.match(naming) ?? []).map((found) => `${path}: ${found}`));
     expect(wrong).toEqual([]);

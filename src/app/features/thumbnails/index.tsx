@@ -1,9 +1,9 @@
 /** The SVG thumbnails of labs. */
-import { DEFAULT_DRAWING, DRAWINGS } from './drawings';
+import { thumbnailOf } from '../../../labs/thumbnails';
 
 /** The thumbnail is decorative: the question beside it says the same in words. */
 export function Thumb({ labId }: { labId: string }) {
-  const shapes = (DRAWINGS[labId] ?? DEFAULT_DRAWING).flat();
+  const shapes = thumbnailOf(labId).flat();
   return (
     <svg viewBox="0 0 120 72" strokeLinecap="round" strokeLinejoin="round" aria-hidden="true">
       {shapes.map((shape, index) => (
