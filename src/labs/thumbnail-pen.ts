@@ -114,8 +114,8 @@ export function dots(x: number, y: number, r: number, step: number, rows: string
 
 /** Dots on a circle around the centre of the view box, clockwise from the top. */
 export function ring(styles: string, r: number): Shape[] {
-  return Array.from(styles, (style, i) => {
-    const angle = (2 * Math.PI * i) / styles.length;
-    return dot(60 + 27 * Math.sin(angle), 37 - 27 * Math.cos(angle), r, style);
-  });
+  return Array.from(styles, (style, i) => ({
+    ...dot(60, 10, r, style),
+    transform: `rotate(${(360 * i) / styles.length} 60 37)`,
+  }));
 }
