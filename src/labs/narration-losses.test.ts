@@ -8,6 +8,7 @@ import { textOf } from '../run/shared/narration-parts';
 import type { Session } from '../run/session';
 import { loadAllParts } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
+import { factsOf } from './testing/lab-facts';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 import { everyNth } from '../kernel/testing/effort';
@@ -29,29 +30,13 @@ beforeAll(loadAllParts, 120_000);
 /** The words with which a lab counts an impact that no healing undoes. */
 const LASTING = /lost|overwritten|double|skipped|s missed|partial|without an event|stuck|logged out/;
 
-/** A fault that causes such a loss in each of these labs, and the counter of the loss. */
-const LOSSES: Readonly<Partial<Record<string, readonly [metric: string, ...inputs: string[]]>>> = {
-  backpressure: ['writer.itemsLost', '4s..10s slow writer 10'],
-  'cache-patterns': ['cache.writesLost', '3.99s..6s crash cache'],
-  'database-choice': ['app.halfTransfers', '4s..6s crash shard2'],
-  'distributed-lock': ['storage.updatesLost', '4s do c1 stall'],
-  idempotency: ['ledger.chargedAgain', '4s..6s cut pay1->clients'],
-  'job-scheduler': ['job-store.missed', '4s..12s crash s1', '4s..12s crash s2', '4s..12s crash s3'],
-  'leader-lease': ['storage.updatesLost', '4s..12s cut n1<->store'],
-  outbox: ['orders.halfDone', '4s..8s crash broker'],
-  'partitioned-log': ['results.skipped', '4s..12s crash c2'],
-  'pub-sub': ['screen.missed', '4s..8s crash screen'],
-  replication: ['lostWrites', '4s..12s crash db1'],
-  saga: ['orchestrator.abandoned', '4s..8s set shipping.refusalRatio 1'],
-  scaling: ['clients.sessionsLost', '4s..8s crash s1'],
-  'work-queue': ['queue.losses', '4s..12s crash c1'],
-};
-
 describe.each(everyNth(ids, 4, 3))('the line of %s', { timeout: 60_000 }, (id) => {
+  const { lastingLoss } = factsOf(id);
+
   it('tells a lasting loss first, and never that all is well', async () => {
     const lesson = await loadLesson(id);
     const says = lesson && 'impact' in lesson ? lesson.impact.says : '';
-    const [metric, ...inputs] = LOSSES[id] ?? [];
+    const [metric, ...inputs] = lastingLoss ?? [];
     // A page that a cache has missed is loaded again.
     expect(metric !== undefined, says).toBe(LASTING.test(says) && id !== 'cache-eviction');
     if (metric === undefined) return;
@@ -74,8 +59,8 @@ describe.each(everyNth(ids, 4, 3))('the line of %s', { timeout: 60_000 }, (id) =
     expect(lost()).toBeGreaterThan(0);
   });
 
-  it.runIf(LOSSES[id])('does not forget that loss for a second fault that does no harm', async () => {
-    const [metric = '', ...inputs] = LOSSES[id] ?? [];
+  it.runIf(lastingLoss)('does not forget that loss for a second fault that does no harm', async () => {
+    const [metric = '', ...inputs] = lastingLoss ?? [];
     const [{ id: first }] = (await openLab(id)).lab.scenario.nodes;
     const open = [`3s slow ${first} 1`, ...inputs, `20s skew ${first} 1ms`];
     const session = await opened(id, open);

@@ -1,7 +1,7 @@
 /**
- * Every number of a story or essay is computed in `testing/story-numbers.ts`, or listed in
- * `testing/other-story-numbers.txt`. That list is for examples, theory and status codes, and for results that a lab's
- * own tests, claims or figures check. It makes a new or changed number fail, but does not prove a listed one right.
+ * Every number of a story or essay is computed in the lab's `testing/facts.ts`, or listed there among the other
+ * numbers. That list is for examples, theory and status codes, and for results that a lab's own tests, claims or
+ * figures check. It makes a new or changed number fail, but does not prove a listed one right.
  *
  * The guard does not see: *one*, *a second* and other numbers without a numeral, headings, the analogy, the sources,
  * and paragraphs about real systems that do not mention the lab.
@@ -18,11 +18,11 @@ import type { Scenario } from '../scenario/system/types';
 import { loadFigures } from './figures';
 import { loadLesson } from './lessons';
 import { sharedRun } from './testing/experiments';
+import { factsOf } from './testing/lab-facts';
 import { openLab, releasedLabIds, testedLabs, type OpenedLab } from './testing/open-lab';
-import listed from './testing/other-story-numbers.txt?raw';
 import { experimentOf } from './testing/runs';
 import { partsOf } from './testing/story';
-import { ESSAY_NUMBERS, STORY_NUMBERS, type Settings, type Sources } from './testing/story-numbers';
+import type { Settings, Sources } from './testing/story-numbers';
 
 const essays = import.meta.glob<string>('./*/essay.md', { query: '?raw', import: 'default', eager: true });
 
@@ -112,19 +112,19 @@ async function sourcesOf({ id: labId, lab, claims }: OpenedLab): Promise<Sources
   };
 }
 
-function expectListed(file: string, text: string): void {
-  const line = listed.split('\n').find((one) => one.startsWith(`${file}: `));
-  const hint = `${file}: compute a number about the lab in story-numbers.ts, and list any other in other-story-numbers.txt`;
-  expect([...(text.match(NUMBER) ?? [])], hint).toEqual(line?.split(/[:,] /).slice(1) ?? []);
+function expectListed(file: string, text: string, listed?: string): void {
+  const hint = `${file}: in testing/facts.ts, compute a number about the lab, and list any other`;
+  expect([...(text.match(NUMBER) ?? [])], hint).toEqual(listed?.split(/,\s+/) ?? []);
 }
 
 describe('the numbers of a story are computed from its lab, or listed', { timeout: 60_000 }, () => {
   it.each(testedLabs)('$id', async ({ id }) => {
     const opened = await openLab(id);
     const sources = await sourcesOf(opened);
-    for (const [file, text, phrases] of [
-      ['story.md', textAboutLab(opened.story), STORY_NUMBERS[id]],
-      ['essay.md', essays[`./${id}/essay.md`] ?? '', ESSAY_NUMBERS[id]],
+    const facts = factsOf(id);
+    for (const [file, text, phrases, listed] of [
+      ['story.md', textAboutLab(opened.story), facts.storyNumbers, facts.otherStoryNumbers],
+      ['essay.md', essays[`./${id}/essay.md`] ?? '', facts.essayNumbers, facts.otherEssayNumbers],
     ] as const) {
       let rest = normalise(text);
       for (const phrase of phrases?.(sources) ?? []) {
@@ -132,7 +132,7 @@ describe('the numbers of a story are computed from its lab, or listed', { timeou
         expect.soft(pattern.test(rest), `${file} should say “${phrase}”`).toBe(true);
         rest = rest.replace(pattern, '…');
       }
-      if (releasedLabIds.includes(id)) expectListed(`${id}/${file}`, rest);
+      if (releasedLabIds.includes(id)) expectListed(`${id}/${file}`, rest, listed);
     }
   });
 });

@@ -1,7 +1,8 @@
 /** Captions that only just fit on a laptop. A lower diagram or a higher threshold would drop them unnoticed. */
 import { expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
-import { openLab } from '../../labs/testing/open-lab';
+import { factsOf } from '../../labs/testing/lab-facts';
+import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { playLessonRun } from '../../run/lesson/play';
 import { lessonStepsOf } from '../../scenario/lab/lesson';
 import { builtIn } from '../../scenario/model/parts';
@@ -9,18 +10,12 @@ import { SPACES } from '../layout/testing/spaces';
 import { flattenMarks } from './marks';
 import { snapshotsOf } from './testing/playback';
 
-it.each([
-  ['api-gateway', 'own tokens'],
-  ['cap', 'Available (AP)'],
-  ['chat', 'opens up to'],
-  ['health-checks', 'these time out'],
-  ['load-balancing', 'workers busy'],
-  ['multi-region', 'servers up: overloaded'],
-  ['outbox', 'never shipped'],
-  ['partitioned-log', 'committed these before processing'],
-  ['web-attacks', 'typed'],
-  ['zero-trust', 'Long-lived tokens'],
-])(
+const captions = testedLabs.flatMap(({ id }) => {
+  const { laptopCaption } = factsOf(id);
+  return laptopCaption === undefined ? [] : [[id, laptopCaption]];
+});
+
+it.each(captions)(
   'a card of %s says “%s” at 1366×650 after the first lesson step',
   async (id, caption) => {
     const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);

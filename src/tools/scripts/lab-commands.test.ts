@@ -56,6 +56,7 @@ it('the template gets the title, and imports from the depth of a lab', () => {
   const files = renderTemplate('box-office');
   expect(files.get('story.md')).toMatch(/^# Box office\n/);
   expect(files.get('claims.ts')).toContain("from '../claim-words'");
+  expect(files.get('testing/facts.ts')).toContain("from '../../testing/lab-facts'");
   expect([...files.values()].join()).not.toMatch(/template/i);
 });
 

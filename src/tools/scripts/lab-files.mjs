@@ -1,11 +1,12 @@
 /** The id and the files of a lab, for `lab:new` and `lab:check`. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure, root } from './failure.mjs';
+import { filesBelow } from './files.mjs';
 
 export const LABS = join(root, 'src', 'labs');
 /** One folder deeper than a lab, where the globs of labs do not find it. */
-const TEMPLATE = join(LABS, 'testing', 'template');
+const TEMPLATE = 'src/labs/testing/template';
 const TEMPLATE_TITLE = 'Lab template';
 
 /** The question of a new lab contains its title, and must fit its card. */
@@ -55,7 +56,7 @@ export function newIdProblem(id) {
 }
 
 /**
- * The texts of a new lab's source files, by file name.
+ * The texts of a new lab's source files, by their paths in its folder.
  * @param {string} id
  * @returns {Map<string, string>}
  */
@@ -63,12 +64,13 @@ export function renderTemplate(id) {
   const title = id.charAt(0).toUpperCase() + id.slice(1).replaceAll('-', ' ');
   /** @param {string} name */
   const render = (name) =>
-    readFileSync(join(TEMPLATE, name), 'utf8')
+    readFileSync(join(root, TEMPLATE, name), 'utf8')
       .replaceAll(TEMPLATE_TITLE, title)
       .replaceAll("from '../", "from '");
   // Vitest would run this file if it were in the template.
   const test = `import { testLab } from '../testing/every-lab';\n\nawait testLab('${id}');\n`;
-  return new Map(readdirSync(TEMPLATE).map((name) => [name, render(name)])).set('lab.test.ts', test);
+  const names = filesBelow(TEMPLATE).map((file) => file.slice(TEMPLATE.length + 1));
+  return new Map(names.map((name) => [name, render(name)])).set('lab.test.ts', test);
 }
 
 /**

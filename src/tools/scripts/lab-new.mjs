@@ -1,6 +1,6 @@
 /** `npm run lab:new <id>`: creates a small working lab from the template, with its golden runs. */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { Failure, reasonIn, root } from './failure.mjs';
 import { LABS, newIdProblem, readId, renderTemplate } from './lab-files.mjs';
 import { REFERENCE_TEST } from './lab-tasks.mjs';
@@ -34,7 +34,10 @@ async function generateFiles() {
 
 mkdirSync(folder);
 try {
-  for (const [name, text] of renderTemplate(id)) writeFileSync(join(folder, name), text);
+  for (const [name, text] of renderTemplate(id)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
   console.log('Recording the golden runs, and updating docs/reference…');
   await generateFiles();
 } catch (error) {

@@ -2,117 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries } from '../../../labs/index';
 import { wordsOf } from '../../../labs/keywords';
+import { factsOf } from '../../../labs/testing/lab-facts';
 import { releasedLabIds } from '../../../labs/testing/open-lab';
 import { typosBetween } from '../../../patterns/reading/typos';
 import { searchLabs } from './search';
 import { isStopWord, termOf, wordsIn } from './terms';
 
 const found = (text: string): string[] => searchLabs(text).map(({ lab }) => lab.id);
-
-/** What somebody types, by the lab that must come first. */
-const FIRST: Readonly<Record<string, readonly string[]>> = {
-  'load-balancing': [
-    'nginx',
-    'HAProxy',
-    'loadbalancer',
-    'load bal',
-    'round-robin',
-    'one of our servers gets all the traffic',
-  ],
-  retries: [
-    'retry storm',
-    'exponential backoff',
-    'we fixed the bug but the service is still down',
-    'retrying',
-  ],
-  'cache-stampede': [
-    'thundering herd',
-    'thundring herd',
-    'the database spikes whenever the cache expires',
-    'stampeed',
-  ],
-  idempotency: [
-    'my customers were charged twice',
-    'charged twice',
-    'double charges',
-    'a customer got billed two times',
-    'chraged twice',
-    'users pay more than once',
-    'stripe',
-    'idempotant',
-    'duplicate payments',
-  ],
-  replication: ['postgres', 'PostgreSQL', 'postgress', 'we lost data after the failover', 'replica lagging'],
-  cap: ['CAP', 'split brain', 'split-brain', 'network partition'],
-  raft: ['etcd', 'our cluster has no leader', 'raft'],
-  'partitioned-log': [
-    'kafka',
-    'Apache Kafka',
-    'kafak',
-    'kaf',
-    'consumer lag',
-    'kafka consumers keep rebalancing',
-  ],
-  'circuit-breaker': ['hystrix', 'a third-party API is down', 'circut breaker', 'half-open'],
-  'cascading-failure': [
-    'connection pool exhausted',
-    'one slow service took the whole site down',
-    'bulkheads',
-  ],
-  'rate-limiting': ['429', 'HTTP 429 Too Many Requests', 'ratelimit', 'noisy neighbor', 'throttling'],
-  backpressure: [
-    'out of memory',
-    'OOM',
-    'back pressure',
-    'the queue grows and grows until we run out of memory',
-  ],
-  'tail-latency': ['p99', 'a few requests are really slow', 'hedging'],
-  'health-checks': [
-    'kubernetes',
-    'k8s',
-    'kubernets',
-    'my pods keep restarting',
-    'CrashLoopBackOff',
-    'healthcheck',
-  ],
-  scaling: ['users get logged out', 'autoscaler', 'scale out'],
-  'service-discovery': ['eureka', 'connection refused', 'consul'],
-  'service-mesh': ['istio', 'envoy', 'expired certificates', 'sidecars'],
-  observability: ['prometheus', 'otel', 'open telemetry', 'too many alerts'],
-  chat: ['whatsapp', 'websocket reconnects'],
-  'cache-eviction': ['redis', 'LRU', 'our hit rate is low'],
-  'cache-invalidation': ['stale', 'customers still see the old prices', 'outdated data in the cache'],
-  'multi-level-cache': ['cdn', 'cloudflare'],
-  'cache-patterns': ['write-through', 'cache aside'],
-  'consistent-hashing': ['hash ring', 'virtual nodes'],
-  sharding: ['vitess', 'hot shard', 'our table is too big'],
-  'graphql-n-plus-one': ['N+1', 'hibernate', 'the ORM makes hundreds of queries'],
-  'database-choice': ['sql vs nosql', 'mongo', 'which db should I use?'],
-  cqrs: ['read model', 'I saved it but I can’t see it'],
-  'social-feed': ['design twitter', 'newsfeed'],
-  'consistency-models': ['eventual consistency', 'read your writes', 'my comment disappears when I reload'],
-  'quorum-store': ['cassandra', 'casandra', 'dynamo', 'vector clock'],
-  'distributed-lock': ['redlock', 'redis lock', 'GC pauses'],
-  'leader-lease': ['we have two leaders', 'kubernetes leader election'],
-  'two-phase-commit': ['2PC', 'XA transactions', 'locks are not released'],
-  gossip: ['SWIM', 'healthy nodes are declared dead'],
-  paxos: ['multi paxos'],
-  zab: ['zookeeper', 'zoo keeper', 'zookeper'],
-  pbft: ['byzantine', 'blockchain'],
-  'job-scheduler': ['cron', 'the nightly job didn’t run', 'airflow'],
-  'multi-region': ['disaster recovery', 'us-east-1 is down', 'data center outage'],
-  'work-queue': ['rabbitmq', 'rabbit mq', 'SQS', 'dead letter queue', 'messages are processed twice'],
-  'sync-vs-async': ['202', 'tight coupling between services'],
-  saga: ['temporal', 'roll back across microservices', 'compensating transactions'],
-  outbox: ['debezium', 'dual writes', 'the event was never published'],
-  'pub-sub': ['pubsub', 'MQTT', 'subscribers miss messages'],
-  'event-sourcing': ['audit trail', 'event store'],
-  'api-design': ['pagination', 'REST', 'breaking changes'],
-  'api-gateway': ['kong', '401', 'api gateway'],
-  'zero-trust': ['jwt', 'OAuth', 'somebody stole a token', 'authorization'],
-  'web-attacks': ['SQL injection', 'XSS', 'we got hacked'],
-  'live-voting': ['flink', 'votes counted twice'],
-};
+const phrasesOf = (id: string): readonly string[] => factsOf(id).searchPhrases ?? [];
 
 /** The search ignores filler words, so it cannot find a draft called `my-lab` by its name. */
 const namedLabs = labEntries.filter(
@@ -120,10 +17,12 @@ const namedLabs = labEntries.filter(
 );
 
 describe('the first lab', () => {
-  const ranked = [...new Set([...releasedLabIds, ...Object.keys(FIRST)])];
+  const ranked = labEntries
+    .map(({ id }) => id)
+    .filter((id) => releasedLabIds.includes(id) || phrasesOf(id).length > 0);
 
   it.each(ranked)('is %s for its products and symptoms', (id) => {
-    const texts = FIRST[id] ?? [];
+    const texts = phrasesOf(id);
     expect(texts.length).toBeGreaterThan(0);
     const firstFor = (text: string): string => found(text).filter((one) => ranked.includes(one))[0];
     expect(texts.map((text) => `${text}: ${firstFor(text)}`)).toEqual(texts.map((text) => `${text}: ${id}`));
