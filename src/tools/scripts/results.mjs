@@ -29,7 +29,7 @@ const hashOf = (content) => createHash('sha256').update(content).digest('hex').s
 /** @returns {Tree} */
 export function presentTree() {
   const top = readdirSync(root).filter((name) => /\.(json|ts|js|html|md)$/.test(name));
-  const files = [...top, ...['src', 'e2e', 'public', 'docs'].flatMap(filesBelow)].sort();
+  const files = [...top, ...['src', 'e2e', 'public', 'docs', '.github'].flatMap(filesBelow)].sort();
   return Object.fromEntries(files.map((file) => [file, hashOf(readFileSync(join(root, file)))]));
 }
 
