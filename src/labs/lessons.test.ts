@@ -43,6 +43,15 @@ it.each(labs)(
   600_000,
 );
 
+it.each([
+  ['distributed-lock', 7, 14, 'c1 does not get the lock for seconds'],
+  ['consistent-hashing', 15, 15.08, 'the salt spreads single virtual nodes evenly'],
+])('the lesson of %s holds with seed %d at %d s, where %s', async (id, seed, atSec) => {
+  const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  const verdicts = judgeLesson(builtIn, lab, lesson ?? expect.fail(id), { seed, atSec });
+  expect(verdicts.map(({ held, says }) => held || says)).toEqual([true, true, true]);
+});
+
 it.each(labs)(
   'the panel of $id has every knob that its lesson steps turn, with room for the value',
   ({ lab, lesson }) => {

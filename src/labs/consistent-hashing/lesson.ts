@@ -3,10 +3,16 @@ import { ringWithVirtualNodes, variants } from './variants';
 
 const JOIN = ['0s join node-5'];
 
+/** Entries outlive the lesson, so that only a key that moves misses. */
+const opening = { 'router.scheme': 'modulo', 'router.salted': true, 'nodes.ttlMs': 120_000 };
+
 export const lesson: FixLesson = {
-  // Entries outlive the lesson, so that only a key that moves misses.
-  opening: { 'router.scheme': 'modulo', 'router.salted': true, 'nodes.ttlMs': 120_000 },
-  formerly: { opening: { 'router.scheme': 'modulo' }, inputs: JOIN },
+  opening,
+  formerly: [{ 'router.scheme': 'modulo' }, opening].map((knobs) => ({
+    opening: knobs,
+    inputs: JOIN,
+    price: { knobs: {} },
+  })),
   variants,
   picture: {
     opening: {
@@ -55,13 +61,15 @@ export const lesson: FixLesson = {
     isDamage: false,
     button: 'Use one virtual node each',
     inputs: JOIN,
+    // With a salt each seed has another ring, and about one in ten is nearly even with one virtual node each.
+    knobs: { 'router.salted': false },
     pitfall: { 'router.virtualNodes': 1 },
     figure: { says: 'keys on the fullest node', metric: 'router.mostKeys', stat: 'last' },
     words: {
       trouble: 'node-5 joins',
       before: 'with 20 vnodes each',
       now: 'with 1 vnode',
-      during: 'The same ring, but each node has only one virtual node.',
+      during: 'The same node joins, but each node has only one virtual node on the ring.',
       outcome:
         'The pitfall: few virtual nodes skew load. Keys on the fullest node: {#figure.before with 20 vnodes}, {#figure with 1 vnode}.',
       atSec: 3,

@@ -2,8 +2,11 @@ import type { FixLesson } from '../../scenario/lab/lesson';
 import { PAUSE } from './situations';
 import { fencing, variants } from './variants';
 
+const opening = { 'storage.ignoresTokens': true };
+
 export const lesson: FixLesson = {
-  opening: { 'storage.ignoresTokens': true },
+  opening,
+  formerly: { opening, inputs: [PAUSE] },
   variants,
   invitation: {
     is: 'Three clients add €10 to one balance. A lock lets one work at a time, for at most 2 s.',
@@ -17,9 +20,11 @@ export const lesson: FixLesson = {
   break: {
     button: 'Pause the lock holder',
     inputs: [PAUSE],
+    // The lock is not fair, so c1 can lose it to the others for many seconds.
+    when: { gauge: 'c1.holding', above: 0, rises: true, withinSec: 10 },
     words: {
       breaks: 'no-update-undone',
-      trouble: 'c1 pauses on its next turn',
+      trouble: 'c1 pauses before its write',
       during:
         'The next time {c1} holds the lock, it pauses for 3 s before it writes. The lock’s TTL is only 2 s.',
       outcome:

@@ -2,7 +2,7 @@
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { SimNode } from '../../kernel/world';
 import { displayOf } from '../../nodes/display/index';
-import type { Trouble } from '../../scenario/lab/lesson';
+import { GAUGE_WAIT_SEC, type Trouble } from '../../scenario/lab/lesson';
 import type { Session } from '../session';
 import { EditProblem } from '../shared/log';
 import { SAMPLE_INTERVAL_US, sumOfGauges } from './figure';
@@ -11,7 +11,6 @@ export interface AdvancingRun extends Pick<Session, 'model' | 'sim' | 'playheadU
   advance(untilUs: number): void;
 }
 
-const GAUGE_TIMEOUT_US = 3 * US_PER_S;
 const LEADER_TIMEOUT_US = 10 * US_PER_S;
 
 export function waitForLeader(session: AdvancingRun): void {
@@ -28,9 +27,9 @@ function leaderOf({ sim }: AdvancingRun): SimNode | undefined {
 
 export function waitForGauge(
   session: AdvancingRun,
-  { gauge, above, rises }: NonNullable<Trouble['when']>,
+  { gauge, above, rises, withinSec = GAUGE_WAIT_SEC }: NonNullable<Trouble['when']>,
 ): void {
-  const deadlineUs = session.playheadUs + GAUGE_TIMEOUT_US;
+  const deadlineUs = session.playheadUs + withinSec * US_PER_S;
   let previous = Infinity;
   while (session.playheadUs < deadlineUs) {
     const value = sumOfGauges(session, gauge);

@@ -15,6 +15,9 @@ import type { SettingDiagram, Variants } from './variants';
 /** The default length of a figure's window, in wall-clock seconds at the lab's pace. */
 export const WATCHED_SEC = 8;
 
+/** By default a fault waits at most this many simulated seconds for its condition. */
+export const GAUGE_WAIT_SEC = 3;
+
 /** A lab opens this many simulated seconds into its run, so that there is something to see at once. */
 export const OPENS_AT_SEC = 10;
 
@@ -44,10 +47,10 @@ export interface Trouble {
    */
   inputs: readonly string[];
   /**
-   * Delays the inputs until this gauge is above the value, for at most three seconds. With `rises`, it must also have
-   * just risen, so that the inputs meet the start of what it counts.
+   * Delays the inputs until this gauge is above the value, for at most `withinSec` or `GAUGE_WAIT_SEC`. With `rises`,
+   * it must also have just risen, so that the inputs meet the start of what it counts.
    */
-  when?: { gauge: string; above: number; rises?: true };
+  when?: { gauge: string; above: number; rises?: true; withinSec?: number };
 }
 
 /**
@@ -160,6 +163,8 @@ export interface FixLesson extends Opened {
      * Inputs that replace those of step 1; empty for no fault. If omitted, the figure is read from the runs of step 2.
      */
     inputs?: readonly string[];
+    /** Knob values for both runs of these `inputs`. */
+    knobs?: KnobValues;
     /** Knob values that misconfigure the fix. The step then compares them with the correct fix. */
     pitfall?: KnobValues;
     /** The step shows a limit and not a cost: the fix does not help against these inputs. */
@@ -252,9 +257,9 @@ export function formerLessons(lesson: Lesson): Lesson[] {
   if (!('impact' in lesson)) return [];
   return [lesson.formerly ?? []]
     .flat()
-    .map(({ opening, picture = lesson.picture, cure, price, ...trouble }) => ({
+    .map(({ opening, picture = lesson.picture, cure, price, inputs, when }) => ({
       ...{ ...lesson, opening, picture },
-      break: { ...lesson.break, ...trouble },
+      break: { ...lesson.break, inputs, when },
       cure: { ...lesson.cure, ...cure },
       price: { ...lesson.price, ...price },
     }));
@@ -306,8 +311,12 @@ function ofCure({ opening = {}, break: trouble, impact, cure, price }: FixLesson
   const [figure, paid] = [price.figure, price.rival ?? price.figure];
   const priced = price.inputs
     ? {
-        before: { knobs: price.pitfall ? knobs : opening, inputs: price.inputs, figure },
-        now: { knobs: { ...knobs, ...price.pitfall }, inputs: price.inputs, figure: paid },
+        before: {
+          knobs: { ...(price.pitfall ? knobs : opening), ...price.knobs },
+          inputs: price.inputs,
+          figure,
+        },
+        now: { knobs: { ...knobs, ...price.knobs, ...price.pitfall }, inputs: price.inputs, figure: paid },
       }
     : { before: { ...broken, figure }, now: { ...cured, figure: paid } };
   return [

@@ -1,17 +1,19 @@
 /** Helpers for a lab's suggested faults (its `breaks`): their button titles and their timing. */
 import { actionSpec, isFaultName } from '../../../kernel/shared/input';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Break } from '../../../scenario/lab/first-break';
-import type { Lab } from '../../../scenario/lab/types';
+import { GAUGE_WAIT_SEC, type Trouble } from '../../../scenario/lab/lesson';
 import { FAULT_LABELS, fillLabel } from '../../../scenario/text/input-label';
 import { controller } from '../../state/run/controller';
 
-/** The longest simulated time for which a fault waits for its condition. */
-const MAX_WAIT_US = 3_000_000;
-
 /** Advances the run until the lab's condition holds, under which the fault has its clearest effect. */
-export async function runUntilFaultCondition(when: Lab['firstBreakWhen']): Promise<void> {
-  if (when)
-    await controller.requestSeek('runTo', { until: { kind: 'gauge', ...when }, withinUs: MAX_WAIT_US });
+export async function runUntilFaultCondition(when: Trouble['when']): Promise<void> {
+  if (!when) return;
+  const { gauge, above, withinSec = GAUGE_WAIT_SEC } = when;
+  await controller.requestSeek('runTo', {
+    until: { kind: 'gauge', gauge, above },
+    withinUs: withinSec * US_PER_S,
+  });
 }
 
 export function faultTitleOf({ action, target, args }: Break): string {
