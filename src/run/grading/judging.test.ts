@@ -76,16 +76,16 @@ describe('a goal', () => {
   });
 });
 
-describe.each(everyNth(testedLabs, 4, 3).map(({ id }) => id))('in %s', (id) => {
-  async function opened() {
-    const [own, lesson] = await Promise.all([loadLab(id), loadLesson(id)]);
-    if (!own) throw new Error(`No lab ${id}.`);
-    await loadParts(own.scenario, own.invariants);
-    return { own, lesson };
-  }
+async function opened(id: string) {
+  const [own, lesson] = await Promise.all([loadLab(id), loadLesson(id)]);
+  if (!own) throw new Error(`No lab ${id}.`);
+  await loadParts(own.scenario, own.invariants);
+  return { own, lesson };
+}
 
+describe.each(everyNth(testedLabs, 4, 3).map(({ id }) => id))('in %s', (id) => {
   it('an offered question has its one answer, and the state of a node is its role', async () => {
-    const { own } = await opened();
+    const { own } = await opened(id);
     const victim = own.scenario.nodes.findLast(({ present }) => present !== false)?.id ?? '';
     const guide = guideOf([`2100ms crash ${victim}`], {}, {}, 5);
     const [offered] = runToCompletion(suggestQuestions(builtIn, own, guide));
@@ -118,17 +118,17 @@ describe.each(everyNth(testedLabs, 4, 3).map(({ id }) => id))('in %s', (id) => {
     expect(held).toEqual(rights);
     expect(new Set(offered.map(({ asks }) => asks)).size).toBe(offered.length);
   });
+});
 
-  it('the knobs of the fix are fair', async () => {
-    const { own, lesson } = await opened();
-    const cure = lesson && 'cure' in lesson ? (lesson.cure.knobs ?? {}) : {};
-    const guide = guideOf([], { knobs: Object.keys(cure) }, lesson?.opening, 4);
-    const { refusal } = runToCompletion(new GoalJudge(builtIn, own, guide, 1).judge(cure));
-    // That lab is fixed by sending its traffic the other way.
-    expect(refusal).toBe(
-      id === 'sync-vs-async' ? 'Changing sync.ratePerSec is not allowed: it is part of the traffic.' : null,
-    );
-  });
+it.each(testedLabs.map(({ id }) => id))('the knobs of the fix are fair in %s', async (id) => {
+  const { own, lesson } = await opened(id);
+  const cure = lesson && 'cure' in lesson ? (lesson.cure.knobs ?? {}) : {};
+  const guide = guideOf([], { knobs: Object.keys(cure), fromSec: 0 }, lesson?.opening, 0.1);
+  const { refusal } = runToCompletion(new GoalJudge(builtIn, own, guide, 1).judge(cure));
+  // That lab is fixed by sending its traffic the other way.
+  expect(refusal).toBe(
+    id === 'sync-vs-async' ? 'Changing sync.ratePerSec is not allowed: it is part of the traffic.' : null,
+  );
 });
 
 it('asks what a balancer thinks of a server, and not for its own state', async () => {

@@ -32,7 +32,7 @@ export interface Judged {
 
 /** What a client may do about trouble. All else of a source says how much it asks, and for what. */
 const OF_CLIENTS = new RegExp(
-  '^(retry|deadline|throttle|timeout|attempt|backoff|baseMs|capMs|giveUp|breaker|avoidMs|pinMs|pollMs|' +
+  '^(retry|deadline|throttle|timeout|attempt|backoff|baseMs|capMs|giveUp|breaker|avoidMs|pinMs|pollMs|takesCredits|' +
     'acks|byKey|idempotent|inFlight|lingerMs|model|means|boundMs|ownReads|readsItsWrites|routing|' +
     'sends|revalidates|followsLinks|newKeyEachTime|keyBits|namesMessages|resumes|sortsByClock|' +
     'ttlMs|renew|trustMs|patienceMs|minds|freesBlindly|believesFirst|forgetsContext|remembersOneKey|showsAccepted)',
