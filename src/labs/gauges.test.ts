@@ -122,6 +122,8 @@ describe('a gauge at the end of a run', { timeout: 60_000 }, () => {
     ['social-feed', 16, ['5s crash w1', '15s crash posts'], 'posts.behindSec', null],
     ['partitioned-log', 6, ['3s crash controller'], 'controller.leaderless', null],
     ['scaling', 4, ['2s crash autoscaler', '3s join s5'], 'autoscaler.consumers', null],
+    ['saga', 4, ['3s crash orders'], 'orders.stuck', null],
+    ['saga', 4, ['3s crash payments'], 'payments.stuck', 0],
     ['observability', 25, ['3s isolate metrics'], 'metrics.p99Ms', null],
   ])('%s at %d s after %j has %s %j in JSON', async (id, seconds, inputs, metric, last) => {
     const { metrics } = summarise(await ran(id, seconds, { inputs }), id, inputs);

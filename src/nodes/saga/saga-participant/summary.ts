@@ -1,6 +1,6 @@
 /** The display of a participant. */
 import { counter, diskOf, gauge, histogram, stateOf, US_PER_S, withHarm } from '../../../kernel/index';
-import type { Plain, Sampling, SeenNode } from '../../../kernel/index';
+import type { ParamValues, Plain, Sampling, SeenNode } from '../../../kernel/index';
 import type { NodeSummary, Picture } from '../../display/index';
 import { ORDER_SAGA, worthOf, type Holding } from '../../../patterns/saga/index';
 import { counted } from '../../wording/phrases';
@@ -12,6 +12,10 @@ import type { ParticipantContext, ParticipantState } from './state';
 
 /** Without a fault, an order ends after about a second. */
 const STUCK_AFTER_SEC = 3;
+
+/** Only the orders service measures these gauges. At the others they are 0, also during a fault. */
+const measuredByOrders = ({ role }: ParamValues): 'measurement' | 'memory' =>
+  role === 'orders' ? 'measurement' : 'memory';
 
 export const participantMetrics = {
   ...stationMetrics,
@@ -57,6 +61,7 @@ export const participantMetrics = {
       'orders',
       `orders of either style that have been open for over ${STUCK_AFTER_SEC} s, at the orders service`,
       'less',
+      measuredByOrders,
     ),
     {
       to: 'users',
@@ -65,8 +70,13 @@ export const participantMetrics = {
       rank: 1,
     },
   ),
-  untracked: gauge('orders', 'stuck orders whose current step no service knows', 'less'),
-  directing: gauge('services', 'services that have chosen the next step of an order', 'less'),
+  untracked: gauge('orders', 'stuck orders whose current step no service knows', 'less', measuredByOrders),
+  directing: gauge(
+    'services',
+    'services that have chosen the next step of an order',
+    'less',
+    measuredByOrders,
+  ),
   ...outboxMetrics,
 };
 
