@@ -214,6 +214,15 @@ describe('finding commands', async () => {
       expect(types(text)[0], text).toBe('Command');
   });
 
+  it.each(['Metrics', 'Trace', 'Burst', 'Log', 'Table'])(
+    'ranks a variant called %s above a command that has that word as another name',
+    (title) => {
+      const variant: Command = { id: 'variant', group: 'Signal', title, run: vi.fn() };
+      const [{ commands }] = findCommands([...allCommands(stateWith(), nobody), variant], title, index);
+      expect(commands[0]).toBe(variant);
+    },
+  );
+
   it('finds an action with its node, in either order', () => {
     expect(found('crash s1')[0]).toBe('Crash s1');
     expect(found('s1 crash')[0]).toBe('Crash s1');

@@ -25,6 +25,8 @@ const RUN_REPLACING_GROUPS: ReadonlySet<string> = new Set(['Experiments', 'Start
 const RESULT_SCORE = 0.6;
 /** The score of a result whose whole title was typed: above the experiments that mention it. */
 const EXACT_RESULT_SCORE = 0.85;
+/** The score of a command whose whole title was typed: above one that has these words as an alias or a former name. */
+const EXACT_TITLE_SCORE = 1.01;
 const MAX_SEARCH_RESULTS = 12;
 
 /** A command, or a result of the search as one. */
@@ -104,8 +106,10 @@ function entryOrChoices(command: Command, query: string): readonly Command[] {
 
 /** The score of a command for a query. Disabled commands, and those that replace the run, score lower. */
 function scoreOf({ id, group, title, context = '', keywords = [], refusal }: Command, query: string): number {
-  const fuzzy = defaultFilter(`${title} ${context}`.trim(), query, [`${context} ${title}`, ...keywords]);
-  const score = Math.max(fuzzy, aliasScore(id, query));
+  const name = `${title} ${context}`.trim();
+  const fuzzy = defaultFilter(name, query, [`${context} ${title}`, ...keywords]);
+  const isExact = name.toLowerCase() === query.toLowerCase();
+  const score = isExact ? EXACT_TITLE_SCORE : Math.max(fuzzy, aliasScore(id, query));
   // Settings share their words with actions, such as *Partitions* with the fault.
   if (group === SETTINGS_GROUP) return score * 0.9;
   return typeof refusal === 'string' || RUN_REPLACING_GROUPS.has(group) ? score * 0.8 : score;
