@@ -5,6 +5,7 @@ import { isLong } from '../../kernel/testing/effort';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import { LATENCY_KNOB } from '../../scenario/model/link-settings';
+import { EMPTY_VALUE } from '../../scenario/text/words';
 import { userActionsOf, ACTION_SEC } from './user-actions';
 import { extremesOf } from './knobs';
 import type { OpenedLab } from './open-lab';
@@ -43,10 +44,12 @@ function partsFor({ lab }: OpenedLab): fc.Arbitrary<RunParts> {
       knobs: Object.assign({}, ...knobs) as KnobValues,
       inputs: [
         ...actions.flatMap(([{ inputs }, at]) => inputs.map((words) => paced(words, at))),
-        ...turns.flatMap(([values, at]) =>
+        ...turns.flatMap(([values, { fromMs }]) =>
           Object.entries(values)
             .filter(([target]) => target !== LATENCY_KNOB)
-            .map(([target, value]) => paced(`${ACTION_SEC}s set ${target} ${String(value)}`, at)),
+            .map(
+              ([target, value]) => `${fromMs}ms set ${target} ${value === '' ? EMPTY_VALUE : String(value)}`,
+            ),
         ),
       ],
       seed,
@@ -65,7 +68,8 @@ export function testRandomUse(opened: OpenedLab): void {
         return;
       }
       session.sim.advance(UNTIL_SEC * US_PER_S, EVENTS);
-      expect(session.sim.world.nowUs).toBeGreaterThan(US_PER_MS);
+      // Time passes. The last event does not tell: a run whose clients crash at 0 s may have none after that.
+      expect(session.sim.nextUs()).toBeGreaterThan(US_PER_MS);
       expect(problemsOf(session)).toEqual([]);
     };
     fc.assert(fc.property(partsFor(opened), goesOn), { seed: 7, numRuns: RUNS });

@@ -10,6 +10,7 @@ import {
 import type { ParamValue } from '../../kernel/shared/params';
 import { parseDurationUs } from '../../kernel/shared/time';
 import type { Checked } from '../../patterns/reading/checked';
+import { EMPTY_VALUE } from './words';
 
 const actionNames = ACTION_NAMES.join(', ');
 
@@ -111,7 +112,7 @@ function parseArg(unit: ArgUnit, word: string): ParamValue | null {
     case 'bytes':
       return finite(word);
     case 'value':
-      return parseValue(word);
+      return word === EMPTY_VALUE ? '' : parseValue(word);
     case 'word':
       return word;
   }

@@ -40,7 +40,7 @@ function argsOf({ arg }: ActionSpec): fc.Arbitrary<Input['args']> {
     case 'ratio':
       return fc.double({ min, max, noNaN: true }).map((value) => [value === 0 ? 0 : value]);
     case 'value':
-      return fc.oneof(id, fc.boolean(), fc.integer()).map((value) => [value]);
+      return fc.oneof(id, fc.constant(''), fc.boolean(), fc.integer()).map((value) => [value]);
     case 'word':
       return fc
         .array(id, { minLength: 1, maxLength: 4 })

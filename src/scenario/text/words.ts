@@ -6,6 +6,9 @@ import { actionSpec, type Input } from '../../kernel/shared/input';
 import type { ParamValue } from '../../kernel/shared/params';
 import { formatDuration, parseDurationUs } from '../../kernel/shared/time';
 
+/** The word for an empty value, such as a reference to no node: `5s set orders.broker ""`. */
+export const EMPTY_VALUE = '""';
+
 function timeWord(us: number): string {
   return formatDuration(us).replace(' ', '');
 }
@@ -17,7 +20,7 @@ export function formatInput(input: Input): string {
   const spec = actionSpec(input.action);
   const args = input.args.map((arg) => {
     if (spec.arg?.unit === 'duration') return Number(arg) < 0 ? exact(Number(arg)) : `+${exact(Number(arg))}`;
-    return String(arg);
+    return arg === '' && input.action === 'set' ? EMPTY_VALUE : String(arg);
   });
   return [times, input.action, input.target, ...args].filter((word) => word !== '').join(' ');
 }
