@@ -265,13 +265,14 @@ export const lab: Lab = {
       id: 'refresh-ahead',
       title: 'Refresh ahead',
       expect:
-        'There are few, popular keys with a TTL of two seconds. Almost no read has to wait for the database.',
+        'There are few, popular keys with a TTL of two seconds. A hit in its second half reloads the entry, so almost no read has to wait for the database.',
       knobs: {
         'app.strategy': 'refreshAhead',
         'clients.keys': 8,
         'clients.keySkew': 0.5,
         'clients.writeRatio': 0,
         'cache.ttlMs': 2000,
+        'cache.refreshAtRatio': 0.5,
       },
       beside: { title: 'read-through', knobs: readThrough.knobs },
       untilSec: 30,

@@ -26,8 +26,19 @@ function hasMoreThroughput(run: RunView, other: RunView): { held: boolean; says:
 }
 
 export const claims: Claims = {
-  'find-by-field': hasMoreThroughput,
-  'only-writes': hasMoreThroughput,
+  'find-by-field': (run, other) => {
+    const { held, says } = hasMoreThroughput(run, other);
+    const [indexed, scanned] = [run, other].map((view) => Math.round(view.mean('app.cityProfiles')));
+    return {
+      held: held && indexed < scanned,
+      says: `${says} A query read ${indexed} profiles with the index, and ${scanned} without.`,
+    };
+  },
+  'only-writes': (run, other) => {
+    const { held, says } = hasMoreThroughput(run, other);
+    const rowsRead = run.count('shard1.rowsRead') + other.count('shard1.rowsRead');
+    return { held: held && rowsRead === 0, says };
+  },
   'crash-between-writes': (run, other) => {
     const [relational, document, keyValue, wideColumn] = lostIn(run);
     return {
