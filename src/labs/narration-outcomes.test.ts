@@ -92,6 +92,11 @@ describe('an action', { timeout: 60_000 }, () => {
     expect(narrationAt(session, 6)).toMatch(/^“Add” on s3 is pending/);
   });
 
+  it('is pending while the cache loads its keys itself, so that no loader can restart', async () => {
+    const session = await open('cache-patterns', ['1s do cache restartNextLoader']);
+    expect(narrationAt(session, 4)).toContain('is pending: no application has begun to load the hot key.');
+  });
+
   it('has the same outcome after a rewind', async () => {
     const session = await open('quorum-store', ['1s isolate c1', '2s do c1 read']);
     const early = narrationAt(session, 2.1);
@@ -106,7 +111,7 @@ const LOCAL_ACTIONS: Readonly<Record<string, string>> = {
   'account-ledger': 'makeWritable',
   'auth-service': 'revoke revokeRefresh',
   autoscaler: 'clear',
-  cache: 'empty expire age restartLoader restartNextLoader',
+  cache: 'empty expire age restartLoader',
   'cache-level': 'empty',
   'chat-gateway': 'endProcess',
   'checked-service': 'deadlock',

@@ -12,7 +12,9 @@ import { copyWorld } from '../../kernel/world';
 import { nodeKinds } from '../../nodes/index';
 import { SIGNAL_CHART_IDS } from '../../scenario/lab/signals';
 import { chartData } from '../../run/metrics/charts';
+import { narrate } from '../../run/narration/index';
 import { createLog } from '../../run/shared/log';
+import { textOf } from '../../run/shared/narration-parts';
 import { outcomeProblem } from '../../run/search/outcome';
 import { Searcher } from '../../run/search/search';
 import { runViewOf } from '../../run/metrics/view';
@@ -357,7 +359,8 @@ function testActions(lab: Lab, userActions: readonly UserAction[], knobs: KnobVa
       }
       const marked = marks !== undefined && stateOf(session, marks) !== stateOf(untouched, marks);
       const due = !showsOn || usesIn(untouched, showsOn, ACTION_SEC * US_PER_S);
-      if (refusals.length === 0 && due && !marked) expect(footprint).not.toBe(usual);
+      if (refusals.length === 0 && due && !marked && footprint === usual)
+        expect(textOf(narrate(session)?.parts ?? []), 'It has no effect.').toContain('is pending: ');
       const wellSec = WELL_SECS.find((sec) => {
         session.advance(sec * US_PER_S);
         const view = runViewOf(session);

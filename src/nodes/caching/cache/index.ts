@@ -22,7 +22,7 @@ import {
 import { skippingDead } from '../../toolkit/traits/skipping-dead';
 import { createStandby, endRelay, replicate, standbyNote, standsBy } from '../../toolkit/traits/standby';
 import { timeout } from '../../toolkit/traits/timeout';
-import { outcomeOfCalls } from '../../toolkit/outcomes';
+import { outcomeOfCalls, pendingWhile } from '../../toolkit/outcomes';
 import { CACHE } from '../kinds';
 import type { CacheMessages, CacheRequest } from '../messages';
 import { warmKeys } from '../warm';
@@ -234,6 +234,8 @@ export const kind = defineNode({
       help: 'Restarts the next application that begins to load key 0, whenever that is. Its load is lost, and its lock stays.',
       done: 'The next server that loads the hot key for {me} will restart',
       isUnsearched: true,
+      outcome: ({ state }) =>
+        pendingWhile(state.restartsNextLoader, 'no application has begun to load the hot key'),
       run: (_, state) => {
         state.restartsNextLoader = true;
         return null;
