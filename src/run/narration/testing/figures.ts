@@ -6,6 +6,7 @@ import { harmsOf } from '../../../kernel/metrics/harm';
 import { sum } from '../../../kernel/shared/numbers';
 import { cohortsBetween } from '../../../kernel/metrics/request-cohorts';
 import { US_PER_S } from '../../../kernel/shared/time';
+import { displayOf } from '../../../nodes/display/index';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { PLAIN_GRID } from '../../../scenario/lab/signals';
 import { totalsSince } from '../../metrics/exact-count';
@@ -109,6 +110,34 @@ function errorRateIn({ session }: NarrationSample, interval: Interval): number {
   return ended(ERROR_REASONS) / ended([...ERROR_REASONS, 'completed']);
 }
 
+/** The whole seconds of each spike that has ended. */
+const spikeSeconds = ({ session }: NarrationSample): Interval[][] =>
+  session.branch.inputs.flatMap(({ action, atUs, untilUs }) => {
+    if (action !== 'spike' || untilUs === null) return [];
+    const [first, end] = [Math.ceil(atUs / US_PER_S), Math.floor(untilUs / US_PER_S)];
+    return [Array.from({ length: end - first }, (_, i): Interval => [first + i, first + i + 1])];
+  });
+
+/** Whether a figure was `usual` before a spike, and `peak` in the spike's highest second. */
+function roseInSpike(
+  sample: NarrationSample,
+  [usual, peak]: readonly string[],
+  figureIn: (interval: Interval) => number,
+  format: (value: number) => string,
+): boolean {
+  return (
+    before(sample).some((one) => usual === format(figureIn(one))) &&
+    spikeSeconds(sample).some(
+      (seconds) => peak === format(Math.max(...seconds.map(figureIn).filter(Number.isFinite))),
+    )
+  );
+}
+
+function latenciesIn({ session }: NarrationSample, interval: Interval): Record<'p50Ms' | 'p99Ms', number> {
+  const [fromUs, toUs] = interval.map((sec) => Math.floor(sec) * US_PER_S);
+  return signalsIn(session, {}, [{ fromUs, toUs }])[0];
+}
+
 type Claim = readonly [pattern: string, holds: (sample: NarrationSample, ...words: string[]) => boolean];
 
 const CLAIMS: readonly Claim[] = [
@@ -175,12 +204,25 @@ const CLAIMS: readonly Claim[] = [
     `(p50|p99) latency is ${TIME}, up from ${TIME}`,
     (sample, percentile, now, usual) => {
       const is = (words: string) => (one: Interval) => {
-        const [fromUs, toUs] = one.map((sec) => Math.floor(sec) * US_PER_S);
-        const [{ p50Ms, p99Ms }] = signalsIn(sample.session, {}, [{ fromUs, toUs }]);
+        const { p50Ms, p99Ms } = latenciesIn(sample, one);
         return words === formatLatency(percentile === 'p50' ? p50Ms : p99Ms);
       };
       return is(now)([nowOf(sample) - 1, nowOf(sample)]) && before(sample).some(is(usual));
     },
+  ],
+  [
+    `throughput from (${NUMBER}) to (${NUMBER}) req/s`,
+    (sample, ...words) =>
+      roseInSpike(
+        sample,
+        words,
+        (one) => runViewOf(sample.session).rate('requests.completed', ...one),
+        formatRate,
+      ),
+  ],
+  [
+    `p99 latency from ${TIME} to ${TIME}`,
+    (sample, ...words) => roseInSpike(sample, words, (one) => latenciesIn(sample, one).p99Ms, formatLatency),
   ],
   [
     String.raw`(the replicas of )?(\S+) gets? (${NUMBER}) attempts/s instead of (${NUMBER})`,
@@ -207,10 +249,15 @@ const CLAIMS: readonly Claim[] = [
   ],
 ];
 
-/** Claims about the kinds' impact metrics: a gauge now, or a counter over all nodes of the kind since a fault began. */
+/** Claims about the kinds' impacts and events: a gauge now, or a counter over the kind's nodes since a fault began. */
 function impactClaims({ session }: NarrationSample): Claim[] {
   const { nodes, catalog } = session.model;
-  const impacts = nodes.flatMap((node) => harmsOf(node.kind).map((impact) => ({ node, ...impact })));
+  const impacts = nodes.flatMap((node) =>
+    [...harmsOf(node.kind), ...(displayOf(node.kind).narration?.events ?? [])].map((impact) => ({
+      node,
+      ...impact,
+    })),
+  );
   const sizesOf = ({ node, metric }: (typeof impacts)[number]): number[] => {
     const place = catalog.places.get(`${node.id}.${metric}`);
     if (place?.type === 'gauge') return [session.sim.world.metrics.gauges[place.index]];
