@@ -87,7 +87,7 @@ function untold(heard: NarrationSample): string[] {
       ? ['answers come']
       : [];
   // Only a cause may take the place of the count.
-  const hasCause = narrateWithFacts(session)?.facts.some(isCause) && /no request succeeds\. /i.test(text);
+  const hasCause = narrateWithFacts(session)?.facts.some(isCause) && /no request succeeds\.( |$)/i.test(text);
   if (!hasCause && !/no request succeeds: [\d,]+ requests? /i.test(text)) return ['the outage is not told'];
   if (askedIn(heard, heard.fromSec).givenUp < askedIn(heard, since).givenUp)
     return ['the outage began earlier'];

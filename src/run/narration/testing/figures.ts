@@ -24,9 +24,13 @@ export interface NarrationSample {
 
 const WORDS = 'no one two three four five six seven eight nine ten'.split(' ');
 const NUMBER = String.raw`(?:\d[\d,.]*|${WORDS.slice(1).join('|')})`;
+const COUNT = `(${NUMBER}|no more)`;
+/** What may follow a count: that it is the latest action's own, and a total. *In all* begins at the first input. */
+const PERIOD = String.raw`( since this \w+(?: began)?)?(?: since [a-z ]+)?(?: \((${NUMBER}) (in all|before it|since the first of these faults)\))?`;
 const TIME = String.raw`([\d.]+ m?s)`;
 const numberOf = (word: string): number =>
   WORDS.includes(word.toLowerCase()) ? WORDS.indexOf(word.toLowerCase()) : Number(word.replaceAll(',', ''));
+const countOf = (words: string): number => numberOf(words.split(' ')[0]);
 const nowOf = ({ session }: NarrationSample): number => session.playheadUs / US_PER_S;
 
 const isTime = (words: string, ms: number): boolean =>
@@ -149,8 +153,18 @@ const CLAIMS: readonly Claim[] = [
   [`loses (${NUMBER}) % of`, (sample, n) => wasGiven(sample, numberOf(n) / 100)],
   [`take (${NUMBER}) ?ms longer`, (sample, n) => wasGiven(sample, 1000 * numberOf(n))],
   [
-    `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|timed out|(?:was|were) (?:rejected|dropped|lost))`,
-    (sample, n) => errorsIn(sample) === numberOf(n),
+    `${COUNT} requests? (?:from [^.:]+? )?(?:failed|timed out|(?:was|were) (?:rejected|dropped|lost))${PERIOD}`,
+    (sample, n, isOwn, total, period) => {
+      const since = (sec: number): number =>
+        chartedErrors(sample.session, namedIn(sample.text), sec * US_PER_S);
+      const latestSec = Math.max(...faultStartTimes(sample).filter((sec) => sec <= nowOf(sample)));
+      return (
+        countOf(n) === (isOwn ? since(latestSec) : errorsIn(sample)) &&
+        (!total ||
+          numberOf(total) ===
+            (period === 'in all' ? since(Math.min(...faultStartTimes(sample))) : errorsIn(sample)))
+      );
+    },
   ],
   [
     `(${NUMBER}) requests? (?:from [^.:]+? )?(?:are in flight, the oldest|has been in flight) for ${TIME}`,
@@ -164,10 +178,6 @@ const CLAIMS: readonly Claim[] = [
     `oldest request (?:from [^.:]+? )?has been in flight for ${TIME}`,
     ({ session, text }, time) =>
       time === formatLatency(signalsNow(session, { victims: namedIn(text) }, PLAIN_GRID).waitingMs),
-  ],
-  [
-    String.raw`\((${NUMBER}) in all\)`,
-    ({ session, text }, n) => chartedErrors(session, namedIn(text), 0) === numberOf(n),
   ],
   [
     String.raw`none in the last (\d+) s`,
@@ -258,24 +268,29 @@ function impactClaims({ session }: NarrationSample): Claim[] {
       ...impact,
     })),
   );
-  const sizesOf = ({ node, metric }: (typeof impacts)[number]): number[] => {
+  const starts = session.branch.inputs.map(({ atUs }) => atUs);
+  const sizesOf = ({ node, metric }: (typeof impacts)[number], times: readonly number[]): number[] => {
     const place = catalog.places.get(`${node.id}.${metric}`);
     if (place?.type === 'gauge') return [session.sim.world.metrics.gauges[place.index]];
     const names = place
       ? nodes.filter(({ kind }) => kind === node.kind).map(({ id }) => `${id}.${metric}`)
       : [metric];
     const counters = names.flatMap((name) => catalog.places.get(name)?.index ?? []);
-    return session.branch.inputs.map(({ atUs }) => totalsSince(session, counters, atUs).at(-1)?.total ?? 0);
+    return times.map((us) => totalsSince(session, counters, us).at(-1)?.total ?? 0);
   };
   const phrases = [...new Set(impacts.flatMap(({ one, many }) => [one, many]))].sort(
     (a, b) => b.length - a.length,
   );
   return phrases.map((phrase) => [
-    String.raw`(${NUMBER}) ${phrase.replace(/[()]/g, '\\$&')}(?: at ([\w-]+))?`,
-    (_, n, id) =>
+    String.raw`${COUNT} ${phrase.replace(/[()]/g, '\\$&')}(?: at ([\w-]+))?${PERIOD}`,
+    (_, n, id, _isOwn, total, period) =>
       impacts
         .filter(({ node, one, many }) => [one, many].includes(phrase) && (!id || id === node.id))
-        .some((impact) => sizesOf(impact).map(Math.round).includes(numberOf(n))),
+        .some((impact) => {
+          const is = (words: string, times: readonly number[]): boolean =>
+            sizesOf(impact, times).map(Math.round).includes(countOf(words));
+          return is(n, starts) && (!total || is(total, period === 'in all' ? [Math.min(...starts)] : starts));
+        }),
   ]);
 }
 
