@@ -25,7 +25,6 @@ import { everyNth } from '../kernel/testing/effort';
 import { knobReaderOf, labsWithVariants, OTHER_SEEDS } from './testing/variants';
 
 const labs = await labsWithVariants();
-const sampled = everyNth(labs, 4);
 
 function brokenOrderings(columns: readonly Column[]): string[] {
   return columns
@@ -102,7 +101,7 @@ describe.each(labs)('the situations of $id', ({ lab, lesson }) => {
   });
 });
 
-describe.each(sampled)('the figures of $id', ({ lab, lesson }) => {
+describe.each(labs)('the figures of $id', ({ lab, lesson }) => {
   const comparison = comparisonOf(lab, lesson);
   const rows = rowsOf(lesson);
   let columns: Column[] = [];
