@@ -7,8 +7,6 @@ import { expect, test, testedLabs } from './support';
 /** Without a height, the frame gets the one that it asks for. The others are those of code that is in use. */
 const SIZES = [[320], [480], [620], [1200], [800, 450], [700, 394]] as const;
 
-test.use({ stays: true });
-
 /** Runs in the frame. @param isWhole nothing may need scrolling */
 function flaws(isWhole: boolean): string[] {
   const found: string[] = [];

@@ -9,6 +9,8 @@ test('after a visit every lab and the manual open without a network', async ({ b
   const page = await context.newPage();
   await page.goto('/#/raft');
   await isAlive(page);
+  // A playing lab would cost more than the files.
+  await page.keyboard.press('k');
   await storeAllFiles(page);
   await context.setOffline(true);
   await page.goto('about:blank');

@@ -4,9 +4,8 @@ import { test as base, expect, type Page } from '@playwright/test';
 /** The page of all tests of a worker, for what it is made of is compiled only once then. */
 let shared: Page | undefined;
 
-/** A page as if nobody had been there. */
+/** Makes a blank page as if nobody had been there. */
 async function wipe(page: Page, origin = ''): Promise<void> {
-  await page.goto('about:blank');
   await page.emulateMedia({
     media: null,
     colorScheme: 'light',
@@ -18,20 +17,15 @@ async function wipe(page: Page, origin = ''): Promise<void> {
   await session.detach();
 }
 
-interface Fixtures {
-  /** Goes on where the test before has ended. */
-  stays: boolean;
-  strict: undefined;
-}
-
 /** A test whose page must not write an error to the console, nor ask another origin for anything. */
-export const test = base.extend<Fixtures>({
-  stays: [false, { option: true }],
-  page: async ({ browser, baseURL, stays }, use) => {
+export const test = base.extend<{ strict: undefined }>({
+  page: async ({ browser, baseURL }, use) => {
     shared ??= await (await browser.newContext({ baseURL })).newPage();
-    if (!stays) await wipe(shared, baseURL);
+    await wipe(shared, baseURL);
     await shared.setViewportSize({ width: 1280, height: 720 });
     await use(shared);
+    // A lab would play on during later tests that have a page of their own.
+    await shared.goto('about:blank');
   },
   strict: [
     async ({ page, baseURL }, use) => {
