@@ -12,10 +12,8 @@ const values = (page: Page): Promise<number[]> =>
     .locator('[data-value]')
     .evaluateAll((cells) => cells.map(({ dataset }) => Number(dataset.value)));
 
-function overload(...words: string[]): CompareResult['situations'][number] {
-  return (JSON.parse(sim('compare', 'retries', '--situation=overload', ...words, '--json')) as CompareResult)
-    .situations[0];
-}
+const overload = (...words: string[]): string =>
+  sim('compare', 'retries', '--situation=overload', '--with=load=20%', '--workers=1', ...words);
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
@@ -25,12 +23,7 @@ test('a heading opens the curve of the command line, whose marker is a number, a
   await page.goto('/#/retries/compare');
   await button(page, /^Overload/).click();
   await expect(page).toHaveURL(/#\/retries\/compare\/curve\/overload$/);
-  const { curve, cells } = overload('--vary=load');
-  await expect(sentence(page)).toHaveText(curve?.sentence ?? '');
-  expect(await values(page)).toEqual(cells.map(({ mean }) => mean));
-  await expect(page.getByRole('table', { name: 'Failed requests over load' }).getByRole('row')).toHaveCount(
-    (curve?.values.length ?? 0) + 1,
-  );
+  await expect(sentence(page)).toHaveText(/^Load up to/);
   expect(await barriers(page)).toEqual([]);
 
   const marker = page.getByRole('slider', { name: 'Load' });
@@ -42,7 +35,8 @@ test('a heading opens the curve of the command line, whose marker is a number, a
   await expect(page.getByRole('textbox', { name: 'Load' })).toHaveValue('15 %');
   await marker.press('ArrowRight');
   await expect(page.getByRole('textbox', { name: 'Load' })).toHaveValue('20 %');
-  await expect.poll(() => values(page)).toEqual(overload('--with=load=20%').cells.map(({ mean }) => mean));
+  const [{ cells }] = (JSON.parse(overload('--json')) as CompareResult).situations;
+  await expect.poll(() => values(page)).toEqual(cells.map(({ mean }) => mean));
 
   await rows(page)
     .getByRole('button', { name: /^No retries/ })
@@ -53,15 +47,12 @@ test('a heading opens the curve of the command line, whose marker is a number, a
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await button(page, 'Copy as Markdown').click();
   const markdown = await page.evaluate(() => navigator.clipboard.readText());
-  const printed = sim(
-    'compare',
-    'retries',
-    '--situation=overload',
-    '--vary=load',
-    '--with=load=20%',
-    '--markdown',
-  );
+  const printed = overload('--vary=load', '--markdown');
   expect(markdown.replace(/\(\S+\)\n$/, '')).toBe(printed.replace(/\(\S+\)\n$/, ''));
+  await expect(sentence(page)).toHaveText(printed.split('\n\n')[1]);
+  await expect(page.getByRole('table', { name: 'Failed requests over load' }).getByRole('row')).toHaveCount(
+    printed.match(/^\| (Load|[\d.]+\s%)/gm)?.length ?? NaN,
+  );
 
   await command(page, 'add to talk');
   await button(page, 'Done').click();

@@ -1,4 +1,7 @@
-/** The user's own numbers in *Compare*. `labs/situation-laws.test.ts` has the laws of their runs. */
+/**
+ * The user's own numbers in *Compare*. `labs/situation-laws.test.ts` has the laws of their runs, and
+ * `features/compare/plan.test.ts` checks that page and command line plan the same ones.
+ */
 import type { Locator, Page } from '@playwright/test';
 import type { CompareResult } from '../src/library/compare-types';
 import { barriers, chart, command, expect, sim, test, workbench } from './support';
@@ -13,15 +16,15 @@ async function enter(input: Locator, text: string): Promise<void> {
   await input.press('Enter');
 }
 
-async function expectFigures(page: Page, ...words: string[]): Promise<void> {
-  const { situations, variants } = JSON.parse(sim('compare', ...words, '--json')) as CompareResult;
+/** The table is complete, and one of its columns has the figures of the command line. */
+async function expectColumn(page: Page, column: number, ...words: string[]): Promise<void> {
+  const [{ cells }] = (JSON.parse(sim('compare', ...words, '--workers=1', '--json')) as CompareResult)
+    .situations;
   const shown = () =>
     table(page)
-      .locator('[data-value]')
-      .evaluateAll((cells) => cells.map(({ dataset }) => Number(dataset.value)));
-  await expect
-    .poll(shown)
-    .toEqual(variants.flatMap((_, row) => situations.map(({ cells }) => cells[row].mean)));
+      .locator(`td:nth-of-type(${column}) [data-value]`)
+      .evaluateAll((all) => all.map(({ dataset }) => Number(dataset.value)));
+  await expect.poll(shown).toEqual(cells.map(({ mean }) => mean));
   await expect(table(page)).toHaveAttribute('aria-busy', 'false');
 }
 
@@ -40,7 +43,7 @@ test('typed numbers run, are one with Settings, and go into Markdown, links, emb
   await enter(errors, '1,8%');
   await errors.press('ArrowUp');
   const words = ['retries', '--with=load=35%', '--with=error-rate=2%'];
-  await expectFigures(page, ...words);
+  await expectColumn(page, 1, ...words, '--situation=occasional-errors');
   await expect(field(page, 'Load').last()).toHaveValue('35 %');
   await expect(errors).toBeFocused();
   expect(await barriers(page)).toEqual([]);
@@ -49,7 +52,7 @@ test('typed numbers run, are one with Settings, and go into Markdown, links, emb
   await button(page, 'Copy as Markdown').click();
   const markdown = await page.evaluate(() => navigator.clipboard.readText());
   expect(markdown.replace(/\(\S+\)\n$/, '')).toBe(
-    sim('compare', ...words, '--markdown').replace(/\(\S+\)\n$/, ''),
+    sim('compare', ...words, '--workers=1', '--markdown').replace(/\(\S+\)\n$/, ''),
   );
 
   const settings = await workbench(page).openTool('Settings');
@@ -84,7 +87,7 @@ test('a distance runs on real links, a cell plays on them, and Back keeps the nu
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('/#/replication/compare');
   await enter(field(page, 'Round trip between replicas'), '70');
-  await expectFigures(page, 'replication', '--with=replica-distance=70');
+  await expectColumn(page, 1, 'replication', '--with=replica-distance=70', '--situation=healthy');
   await expect(table(page)).toContainText(/writes resume after [\d.]+ s.*writes do not resume/);
   await table(page)
     .getByRole('row', { name: /^Synchronous/ })
@@ -123,5 +126,6 @@ test('long runs wait for the user, and a number after a lesson step adds no colu
   await button(page, 'Run anyway').click();
   await expect(table(page)).toHaveAttribute('aria-busy', 'true');
   await button(page, 'Reset all').click();
-  await expectFigures(page, 'circuit-breaker');
+  await expect(page.getByText('Your numbers:')).toBeHidden();
+  await expectColumn(page, 2, 'circuit-breaker', '--situation=blip');
 });

@@ -168,7 +168,7 @@ test('an embed shows the matrix of a lab, or reveals that of a slide', async ({ 
 test('a screen reader gets the marks and violations of a slide and an embed, and no hidden result', async ({
   page,
 }) => {
-  const result = JSON.parse(sim('compare', 'rate-limiting', '--json')) as CompareResult;
+  const result = JSON.parse(sim('compare', 'rate-limiting', '--workers=1', '--json')) as CompareResult;
   expect(result.situations.flatMap(({ cells }) => cells.flatMap((cell) => cell.violations))).not.toEqual([]);
   await page.goto(linkOf([matrixOf('rate-limiting')]));
   await isOnSlide(page, '1 of 1');
@@ -177,8 +177,9 @@ test('a screen reader gets the marks and violations of a slide and an embed, and
   await expect(figures(page)).toHaveCount(result.variants.length);
   await expectSpokenMatrix(page, result, 1);
 
-  await page.goto('about:blank');
+  // The page keeps its results.
   await page.goto('/#/rate-limiting/embed/compare');
+  await expect(page.getByRole('link', { name: 'Open in Faultline' })).toBeVisible();
   await isFull(page);
   await expectSpokenMatrix(page, result);
 });

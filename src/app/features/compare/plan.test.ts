@@ -9,8 +9,10 @@ import { loadLesson } from '../../../labs/lessons';
 import { openLab } from '../../../labs/testing/open-lab';
 import { sessionOf } from '../../../labs/testing/runs';
 import { knobReaderOf, labsWithVariants } from '../../../labs/testing/variants';
+import { readComparison } from '../../../library/compare';
 import { knobsOfVariant, variantOf } from '../../../scenario/lab/variants';
 import type { KnobValues } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import { enterLesson } from '../../state/lesson/store';
 import { START_POSITION, useLab } from '../../state/run/store';
 import { showsSystems } from './choices';
@@ -53,6 +55,20 @@ describe('the plan', () => {
       const { comparison, notes } = await planned(id, [], 0, knobsOfVariant(lesson, variant));
       expect([comparison.settings, notes], `${id} ${variant.id}`).toEqual([{}, []]);
     }
+  });
+
+  it.each([
+    ['replication', { 'replica-distance': 70 }],
+    ['circuit-breaker', {}],
+  ])('is that of the command line in %s, with the numbers %j', async (id, numbers) => {
+    const { lab, lesson } = labs.find((one) => one.id === id) ?? expect.fail();
+    const host = { catalogue: builtIn, note: () => undefined, thread: new URL(import.meta.url) };
+    const words = Object.entries(numbers).map(([name, value]) => `${name}=${value}`);
+    const [ofPage, ofCommand] = [
+      await planned(id, [], 0, {}, numbers),
+      readComparison(host, id, lab, lesson, { with: words }),
+    ].map(({ comparison: { situations, seeds, settings } }) => ({ situations, seeds, settings }));
+    expect(ofPage).toEqual(ofCommand);
   });
 
   it('names the given settings, unless the user has changed them', async () => {
