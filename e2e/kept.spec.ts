@@ -79,6 +79,8 @@ test('two tabs of a lab keep a run each, and opening one keeps the run on screen
   await openAt(other, 'load-balancing', 1);
   await crash(other, 's3');
   await other.close({ runBeforeUnload: true });
+  // This way of closing does not wait for the tab, and the list is read only once.
+  await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain('"target":"s3"');
   await command(page, 'recent runs');
   const runs = page.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
   await expect(runs).toHaveCount(2);
