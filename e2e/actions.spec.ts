@@ -28,18 +28,11 @@ async function marks(page: Page, words: string): Promise<void> {
 test('on a node, by its menu', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const s3 = node(page, 's3');
+  // `commands/offers.test.ts` has the other faults.
   const rows: [title: string, chip: string | RegExp, words: string][] = [
     ['Slow ×5', 'slow ×5', 'Slow s3 ×5'],
     ['Heal s3', /^(?!.*slow)/, 'Heal s3'],
-    ['Pause', 'paused', 'Pause s3'],
-    ['Resume', /^(?!.*paused)/, 'Resume s3'],
-    ['Isolate', 'isolated', 'Isolate s3'],
-    ['Heal s3', /^(?!.*isolated)/, 'Heal s3'],
     ['Drift clock ×1.1', 'drift ×1.1', 'Clock drift ×1.1 on s3'],
-    ['Crash', 'crashed', 'Crash s3'],
-    ['Restart', /^(?!.*crashed)/, 'Restart s3'],
-    ['Kill process', 'killed', 'Kill s3'],
-    ['Restart', /^(?!.*killed)/, 'Restart s3'],
     ['Drain', /./, 'Drain (s3)'],
   ];
   for (const [title, chip, words] of rows) {

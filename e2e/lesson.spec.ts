@@ -121,6 +121,7 @@ test('links, embedded labs, the stage and experiments keep the released knobs @s
 test('on a phone the steps, the line, the button and the impact are in sight together', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 812 });
   await openLab(page, 'retries');
+  await command(page, 'Speed 5×');
   await button(page, 'Stall the API for 2 s').click();
   const parts = [
     step(page),

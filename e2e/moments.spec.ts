@@ -81,14 +81,10 @@ test('a link whose hash does not fit opens all the same, and says so', async ({ 
 test('hostile and broken links leave the lab as it is, with one sentence', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const packed = (text: string | Uint8Array): string => deflateRawSync(text).toString('base64url');
+  // The browser unpacks, and the worker checks the settings. `share/link.test.ts` has the other mistakes.
   const rows: [code: string, sentence: string][] = [
-    ['nothing', 'its version is missing.'],
-    ['1.%00', 'it cannot be unpacked, so it is cut off or damaged.'],
     ['1.____', 'it cannot be unpacked, so it is cut off or damaged.'],
     [`1.${packed(new Uint8Array(10_000_000))}`, 'unpacked it would hold more than 1000000 bytes.'],
-    [`1.${packed('{"s":"x"}')}`, 'of the moment'],
-    [`1.${packed('{"__proto__":{"polluted":1}}')}`, '__proto__, which is not allowed.'],
-    [`7.${packed('{}')}`, 'is of version 7, and this page knows versions up to 1.'],
     [
       `1.${packed('{"e":1,"r":"","k":{"lb.wings":2},"s":7,"b":[[[],1]],"t":[0,0],"p":1}')}`,
       'lb.wings is not a setting of this scenario',
@@ -127,17 +123,13 @@ test('a recording is saved and opened again, in another lab too', async ({ page 
 
 test('files that are broken leave the run as it is, with one sentence', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
-  const scenario = (node: string): string =>
-    `{"version":1,"title":"x","seed":1,"pace":1,"nodes":[{"id":"a",${node},"at":[0,0]}],"links":[]}`;
+  // The page reads a recording, and a worker a scenario. `formats/file.test.ts` has the other mistakes.
   const rows: [content: string, sentence: string][] = [
     ['{"faultline":"recording"', 'it is not JSON'],
-    ['{"faultline":"recording"}', 'The moment has no version'],
-    ['{"faultline":"recording","version":0}', 'older than any this page knows'],
-    ['{"faultline":"recording","version":1,"lab":"no-such"}', 'of the moment is missing'],
-    ['{"faultline":"poem"}', 'must be "recording" or "guide"'],
-    ['{ "version": 1,', 'not JSON'],
-    [scenario('"kind":"service","evil":1'), 'evil'],
-    [scenario('"kind":"teapot"'), 'teapot'],
+    [
+      '{"version":1,"title":"x","seed":1,"pace":1,"nodes":[{"id":"a","kind":"teapot","at":[0,0]}],"links":[]}',
+      'teapot',
+    ],
   ];
   for (const [content, sentence] of rows) {
     await openFile(page, 'broken.json', content);

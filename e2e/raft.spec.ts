@@ -29,17 +29,18 @@ async function leaders(page: Page): Promise<{ id: string; term: string }[]> {
   );
 }
 
+// `state/run/steps.test.ts` goes further.
 test('an election, event by event, forwards and back to equal states @quick', async ({ page }) => {
   await openAt(page, 'raft', 0.3);
   const first = await events(page);
   const hashes = [await fact(page, 'trace hash')];
-  for (let i = 1; i <= 12; i++) {
+  for (let i = 1; i <= 2; i++) {
     await page.keyboard.press('.');
     await expect.poll(() => events(page)).toBe(first + i);
     hashes.push(await fact(page, 'trace hash'));
   }
-  expect(new Set(hashes).size).toBe(13);
-  for (let i = 11; i >= 0; i--) {
+  expect(new Set(hashes).size).toBe(3);
+  for (let i = 1; i >= 0; i--) {
     await page.keyboard.press(',');
     await expect.poll(() => events(page)).toBe(first + i);
     expect(await fact(page, 'trace hash')).toBe(hashes[i]);

@@ -1,7 +1,7 @@
 /** The shell around a run: its regions, its menus and the main choice. `labs.spec.ts` checks that it fits each lab. */
 import { GIVEAWAYS } from '../src/labs/testing/giveaways';
 import { expectFitOnLaptop, LAPTOP, outOfReach } from './lab-layout';
-import { clock, command, expect, node, openAt, openLab, test, workbench } from './support';
+import { clock, command, expect, node, openAt, openLab, press, test, workbench } from './support';
 
 for (const id of Object.keys(GIVEAWAYS))
   test(`the outage ${id} fits a laptop, with its guide and without`, async ({ page }) => {
@@ -133,9 +133,6 @@ test('Help and Ctrl+K lead into the manual, with a run and without one', async (
   };
   for (const [route, topic] of [
     ['', /docs\/$/],
-    ['build', /use-the-builder/],
-    ['code', /write-a-node/],
-    ['class', /teach-a-class/],
     ['raft', /use-a-lab/],
   ] as const) {
     await page.goto('about:blank');
@@ -148,5 +145,15 @@ test('Help and Ctrl+K lead into the manual, with a run and without one', async (
       () => page.getByRole('option', { name: /^Practise for an interview/ }).click(),
       /use-a-lab\/#practise-for-an-interview$/,
     );
+  }
+  // Other pages have the same menu and palette. `help.test.ts` checks where they lead.
+  for (const route of ['build', 'code', 'class']) {
+    await page.goto('about:blank');
+    await page.goto(`/#/${route}`);
+    await page.getByRole('button', { name: 'Help', exact: true }).click();
+    await expect(page.getByRole('menuitem').first()).toHaveText('Manual');
+    await page.keyboard.press('Escape');
+    await press(page, 'Control+k');
+    await expect(page.getByRole('combobox', { name: 'Commands' })).toBeFocused();
   }
 });

@@ -1,10 +1,12 @@
 /** Menus and searches offer only what can do something in the run on screen. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { faultLabel } from '../../../drawing/diagram/fault-labels';
 import type { ParamValue } from '../../../kernel/shared/params';
 import { loadLab } from '../../../labs/index';
 import { linkMenu, nodeMenu } from '../../diagram/canvas/menu-entries';
 import type { ActionGroup } from '../../state/actions/action';
 import { controller } from '../../state/run/controller';
+import { labelOf } from '../../state/run/naming';
 import { possibleOutcomes } from '../../state/run/possible-outcomes';
 import { hasProtocol } from '../../state/run/steps';
 import { useLab } from '../../state/run/store';
@@ -32,6 +34,7 @@ beforeEach(() => {
 
 afterEach(() => {
   vi.unstubAllGlobals();
+  vi.restoreAllMocks();
 });
 
 it.each([true, false])('has steps and outcomes of a breaker only with one: %s', async (hasBreaker) => {
@@ -59,6 +62,29 @@ it('begins the menu of a node with its faults, and omits those that change nothi
   const titles = titlesOf(nodeMenu(state().summaries.s2, details));
   expect(titles.slice(0, 2)).toEqual(['Crash host', 'Kill process']);
   expect(titles.filter((title) => /^(Skew|Heal)/.test(title))).toEqual([]);
+});
+
+it('gives a node each fault of its menu, names it on card and timeline, and offers its end', async () => {
+  await open('load-balancing');
+  const act = vi.spyOn(controller, 'act');
+  for (const [title, onCard, onTimeline] of [
+    ['Pause', 'paused', 'Pause s3'],
+    ['Resume', '', 'Resume s3'],
+    ['Isolate', 'isolated', 'Isolate s3'],
+    ['Heal s3', '', 'Heal s3'],
+    ['Crash', 'crashed', 'Crash s3'],
+    ['Restart', '', 'Restart s3'],
+    ['Kill process', 'killed', 'Kill s3'],
+    ['Restart', '', 'Restart s3'],
+  ]) {
+    const menu = nodeMenu(state().summaries.s3, await controller.request('inspect', { node: 's3' }));
+    const action = menu.flatMap(({ actions }) => actions).find((one) => one.title.startsWith(title));
+    (action ?? expect.fail(title)).run();
+    await act.mock.results.at(-1)?.value;
+    await controller.seek(state().position.us + 10_000);
+    const labels = state().clips.map(({ input }) => labelOf(input));
+    expect([faultLabel(state().summaries.s3), labels.at(-1)]).toEqual([onCard, onTimeline]);
+  }
 });
 
 it('offers to restore a link only after a fault', async () => {

@@ -17,6 +17,14 @@ it('every route has help of its own', () => {
   expect(topicOf('/code/echo')).toBe(topicOf('/code'));
 });
 
+it.each([
+  ['/build', 'use-the-builder'],
+  ['/code', 'write-a-node'],
+  ['/class', 'teach-a-class'],
+])('the help of %s is %s', (route, page) => {
+  expect(topicOf(route)).toBe(`docs/how-to/${page}/`);
+});
+
 it('help leads only to headings that the manual has', () => {
   const topics = [...routes, '/raft', '/constructor'].map(topicOf);
   expect(topics.filter((path) => !entries.some(({ href }) => href === path))).toEqual([]);

@@ -62,6 +62,7 @@ describe('a hostile or broken link', () => {
     ['', 'The link was not opened: its version is missing.'],
     ['abc', 'The link was not opened: its version is missing.'],
     ['1.', 'The link was not opened: it cannot be unpacked, so it is cut off or damaged.'],
+    ['1.%00', 'The link was not opened: it cannot be unpacked, so it is cut off or damaged.'],
     ['-1.abcd', 'The link was not opened: its version is missing.'],
   ])('%# is refused in one sentence', async (code, problem) => {
     expect(await problemOf(code)).toBe(problem);

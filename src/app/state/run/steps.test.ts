@@ -39,6 +39,23 @@ describe('steps', () => {
     expect(says()).not.toBe('');
   });
 
+  it('by one event lead through an election, and back through equal states', async () => {
+    const { controller, steps, state, done, hash } = await crashedRaft();
+    await done(controller.seek(300_000));
+    const current = async () => ({ events: state().position.events, hash: await hash() });
+    const visited = [await current()];
+    for (let i = 1; i <= 12; i++) {
+      await done(steps.takeStep('event'));
+      visited.push(await current());
+      expect(visited[i].events).toBe(visited[0].events + i);
+    }
+    expect(new Set(visited.map((one) => one.hash)).size).toBe(13);
+    for (const earlier of visited.slice(0, -1).reverse()) {
+      await done(steps.takeStep('event', true));
+      expect(await current()).toEqual(earlier);
+    }
+  });
+
   it('go on after an action between two of them, and end when the run plays', async () => {
     const { controller, steps, state, done, says } = await crashedRaft();
     await done(steps.takeStep('step'));
