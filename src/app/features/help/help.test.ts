@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import entries from 'virtual:search-entries';
 import { expect, it } from 'vitest';
-import { labEntries } from '../../../labs/index';
+import { releasedLabIds } from '../../../labs/testing/open-lab';
 import { findHeadings } from './find-headings';
 import { realismOf } from './how-real';
 import { newIssueLink, reportText } from './problem-report';
@@ -30,8 +30,8 @@ it('help leads only to headings that the manual has', () => {
   expect(topics.filter((path) => !entries.some(({ href }) => href === path))).toEqual([]);
 });
 
-it('every lab has limits, and measurements for each program that it was compared with', () => {
-  for (const { id } of labEntries) {
+it('every released lab has limits, and measurements for each program that it was compared with', () => {
+  for (const id of releasedLabIds) {
     const { simplifications, programs, measurements } = realismOf(id);
     expect(simplifications, id).not.toEqual([]);
     expect(

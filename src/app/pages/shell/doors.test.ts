@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { loadLesson } from '../../../labs/lessons';
-import { openLab, testedLabs } from '../../../labs/testing/open-lab';
+import { openLab, releasedLabIds, testedLabs } from '../../../labs/testing/open-lab';
 import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import type { Lab } from '../../../scenario/lab/types';
 import { OWN_LAB } from '../../../scenario/system/types';
@@ -138,7 +138,9 @@ const SELF_CONTAINED = [
 async function hasContent(shell: Shell, id: string): Promise<boolean> {
   const [{ app }, state] = [shell, shell.state()];
   if (SELF_CONTAINED.includes(id)) return true;
-  if (id === 'how real') return realismOf(state.labId).simplifications.length > 0;
+  // A new lab needs its row of limits only for its release. Until then the dialog says that it was not measured.
+  if (id === 'how real')
+    return !releasedLabIds.includes(state.labId) || realismOf(state.labId).simplifications.length > 0;
   if (id === 'before and after') return Boolean(state.lab?.knobs.length);
   if (id === 'Break it for me') return app.ownNodes(state).some(({ isSource }) => !isSource);
   return hasData(shell, id);
