@@ -16,7 +16,7 @@ import { firstEffect } from './effect';
 import type { Fact } from './facts';
 import { isOver, measureAftermath, measureFacts, measureLingering } from './measure/index';
 import { findSelfHealing } from './measure/reactions';
-import type { Narration, NarrationPart, Opening } from './narration';
+import type { Narration, Opening } from './narration';
 import { formatSeconds } from '../shared/quantities';
 import { chooseFacts, inReadingOrder, LEADERSHIP, ruleOf, toneOf, TROUBLE } from './ranking';
 import { describeSpike } from './spike';
@@ -63,16 +63,16 @@ export function narrateWithFacts(
     : alone(subject);
   const outcome = action && !rejection ? describeOutcome(context) : null;
   const sent = request ? [describeRequest(alone(request))] : [];
-  const first = rejection ? describeRejection(session.model, rejection) : (sent.at(0) ?? []);
+  const refusal = rejection ? describeRejection(session.model, rejection) : [];
   const frame: Frame = {
     subject,
     opening:
       action && !rejection
         ? (outcome ?? describeAction(context))
-        : { parts: first, action: (request ? claim : event)(first) },
+        : ((rejection ? undefined : sent.at(0)) ?? { parts: refusal, action: event(refusal) }),
     open: action ? otherOpenFaults(action, rejection) : [],
     // After an earlier action the request comes last, so that it does not read as the cause of that action's effects.
-    last: action ? sent : [],
+    last: action ? sent.map(({ parts }) => parts) : [],
   };
   const measured = action ? measureFacts(context) : request ? measureAftermath(context) : [];
   const chosen = chooseFacts(measured.filter((fact) => !readsAsSuccess(fact, rejection, outcome)));
@@ -131,11 +131,14 @@ function readsAsSuccess(fact: Fact, rejection: RejectedAction | null, outcome: O
   );
 }
 
-function describeRequest(context: NarrationContext): NarrationPart[] {
+function describeRequest(context: NarrationContext): Opening {
   const outcome = findOutcome(context);
   const sent = parseSentRequest(String(context.action.input.args[1] ?? '')) ?? {};
   const to = sent.server ? say` to ${node(sent.server)}` : '';
-  return say`You sent ${describeSentRequest(sent, context.charts.keys)}${to}${outcome ? say`: ${withLinks(outcome.says)}` : ''}`;
+  const done = say`You sent ${describeSentRequest(sent, context.charts.keys)}${to}`;
+  if (!outcome) return { parts: done, action: event(done) };
+  const result = withLinks(outcome.says);
+  return { parts: say`${done}: ${result}`, action: event(done), remark: claim(result) };
 }
 
 /** The first sentence: the action, or its end. */

@@ -43,6 +43,8 @@ export interface BriefSentence {
   mayStay?: boolean;
   /** It says that something goes on, so it stays only for its own reading time once other words take over. */
   isOngoing?: boolean;
+  /** For an action: it harms no node, so what was said of nodes holds after it. */
+  isOnlyLoad?: boolean;
   /** For a recent violation: the number of its event. */
   violation?: number;
 }
@@ -50,6 +52,8 @@ export interface BriefSentence {
 /** Sentences are read in the order of their places. A new one takes over from the one that had its place. */
 export interface PlacedSentence extends BriefSentence {
   place: number;
+  /** The same for all wordings of one fact. */
+  topic?: string;
 }
 
 /** The sentence for a fact, without its full stop. */
@@ -57,6 +61,8 @@ export interface Statement {
   parts: NarrationPart[];
   /** Default: the abridged first sentence of `parts`, which may not stay. */
   brief?: BriefSentence;
+  /** Other words that are true as well, and so may stay on screen while the run plays. */
+  alsoTrue?: NarrationPart[][];
 }
 
 /** The first sentence of a narration. While the run plays, the action is told apart from a remark on it. */

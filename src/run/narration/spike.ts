@@ -23,7 +23,10 @@ export function describeSpike(context: NarrationContext): Opening | null {
   if (!isSpike(input) || alsoHealed.length > 0) return null;
   const overlap = describeOverlap(context);
   if (healedUs !== null)
-    return { parts: say`${describeHealing(input)}${overlap}`, action: event(describeHealing(input)) };
+    return {
+      parts: say`${describeHealing(input)}${overlap}`,
+      action: { ...event(describeHealing(input)), isOnlyLoad: true },
+    };
   const sources = context.nodes.filter(({ id }) => affectedNodes(input).includes(id));
   const running = sources.filter(({ up, pauses }) => up && pauses === 0).map(({ id }) => id);
   if (sources.length > 0 && running.length === 0)

@@ -84,6 +84,26 @@ it('shows no claim that passes quickly, and takes one back at once', () => {
   expect(play({ 0: healthy, 1_250: narration([errors]) })[1_250]).toBe('db crashed. Some requests time out.');
 });
 
+it('does not wait again when the words for a fact change, before or after it has appeared', () => {
+  const queued = (text: string): Narration => narration([{ ...claim(text), topic: 'harm' }]);
+  expect(
+    play({ 0: queued('Jobs are queued.'), 750: queued('Jobs wait.'), 3_000: queued('Jobs still wait.') }),
+  ).toEqual({
+    0: 'db crashed.',
+    1_000: 'db crashed. Jobs wait.',
+    3_000: 'db crashed. Jobs still wait.',
+  });
+});
+
+it('does not push out an unread sentence for lack of room', () => {
+  const [first, second] = [1, 2].map((place) => event(`${`${place}`.repeat(10)} `.repeat(9) + 'end.', place));
+  expect(play({ 0: narration([first]), 1_250: narration([second]) })).toEqual({
+    0: 'db crashed.',
+    1_000: `db crashed. ${textOf(first)}`,
+    3_750: `db crashed. ${textOf(second)}`,
+  });
+});
+
 it('waits longer with a long claim, and with an all-clear', () => {
   expect(Object.keys(play({ 0: narration([claim('db2 has not caught up yet.')]) }))).toEqual(['0', '1750']);
   const recovered: Narration = { ...narration([claim('The system has recovered.')]), rule: 'recovered' };
@@ -115,6 +135,17 @@ it('keeps what a timed fault did when it ends, but nothing on its nodes', () => 
   const down = { ...event('', 2), parts: [{ text: 'db', link: { node: 'db' } }, { text: ' is down.' }] };
   expect(play({ 0: narration([errors, down]), 1_250: narration([], event('db restarted.', 0)) })[1_250]).toBe(
     'db restarted. Some requests time out.',
+  );
+});
+
+it('keeps what a spike did to a node when it ends', () => {
+  const died = {
+    ...event(''),
+    parts: [{ text: 'db', link: { node: 'db' } }, { text: ' ran out of memory.' }],
+  };
+  const ended = { ...event('The spike has ended.', 0), isOnlyLoad: true };
+  expect(play({ 0: narration([died]), 1_250: narration([], ended) })[1_250]).toBe(
+    'The spike has ended. db ran out of memory.',
   );
 });
 

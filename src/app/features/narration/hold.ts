@@ -25,7 +25,7 @@ interface ShownSentence extends PlacedSentence {
 interface Shown {
   lastInput: string;
   sentences: readonly ShownSentence[];
-  /** Since when the narration has had each sentence that is not on screen yet. */
+  /** Since when the narration has had each fact that is not on screen yet. */
   waitingSinceMs: ReadonlyMap<string, number>;
 }
 
@@ -43,6 +43,10 @@ function findSame<T extends PlacedSentence>(sentences: readonly T[], one: Placed
   return sentences.find((other) => textOf(other) === textOf(one));
 }
 
+function hasRoom(sentences: readonly PlacedSentence[]): boolean {
+  return sentences.map(textOf).join(' ').length <= MAX_LENGTH;
+}
+
 /** A sentence that may have to leave at once first lasts about as long as it takes to read. */
 function settleMsOf(one: PlacedSentence): number {
   return one.mayStay ? SETTLE_MS : Math.min(Math.max(readingMs(one), SETTLE_MS), MAX_SETTLE_MS);
@@ -57,7 +61,7 @@ function waitMsOf(
 ): number {
   const readAtMs = staying?.isOngoing ? staying.shownAtMs + readingMs(staying) : (staying?.readAtMs ?? 0);
   return Math.max(
-    staying?.isOngoing && next.mayStay ? 0 : settleMs,
+    staying?.isOngoing && staying.place === next.place && next.mayStay ? 0 : settleMs,
     Math.min(readAtMs - sinceMs, MAX_WAIT_MS),
   );
 }
@@ -82,18 +86,26 @@ export function holdNarration(
   );
   let sentences = stillTrue(old?.sentences ?? [], current.brief, nowMs);
   const waiting: PlacedSentence[] = [];
-  // An all-clear, or a sentence that may stay, need not keep its words while it waits.
-  const waitingKey = (one: PlacedSentence): string =>
-    one.mayStay || isAllClear ? `${one.place} ${isAllClear}` : textOf(one);
-  const sinceMsOf = (one: PlacedSentence): number => old?.waitingSinceMs.get(waitingKey(one)) ?? nowMs;
+  // A fact need not keep its words while it waits. An all-clear, or a sentence that may stay, need only keep its place.
+  const waitingKeys = (one: PlacedSentence): string[] => [
+    one.topic ?? textOf(one),
+    ...(one.mayStay || isAllClear ? [`${one.place} ${isAllClear}`] : []),
+  ];
+  const sinceMsOf = (one: PlacedSentence): number =>
+    Math.min(...waitingKeys(one).map((key) => old?.waitingSinceMs.get(key) ?? nowMs));
   for (const next of wanted.filter((one) => !findSame(sentences, one))) {
     const isReplaced = (one: ShownSentence): boolean => one.place === next.place && !findSame(wanted, one);
     const [before, staying] = [old?.sentences.find(isReplaced), sentences.find(isReplaced)];
-    // The action does not wait, nor does news whose place has just become empty.
+    const isReworded = next.topic !== undefined && next.topic === before?.topic;
+    // The action does not wait, nor do news or new words for a fact whose place has just become empty.
     const isPrompt =
-      next === wanted[0] || (before && !staying && (next.mayStay === true || (isAllClear && wasAllClear)));
+      next === wanted[0] ||
+      (before && !staying && (next.mayStay === true || isReworded || (isAllClear && wasAllClear)));
     const settleMs = isPrompt ? 0 : isAllClear && !next.mayStay ? MAX_SETTLE_MS : settleMsOf(next);
-    const waitMs = waitMsOf(next, staying, settleMs, sinceMsOf(next));
+    // A sentence in a new place would push out those that are only left to be read.
+    const inTheWay =
+      before || hasRoom([...sentences, next]) ? staying : sentences.findLast((one) => !findSame(wanted, one));
+    const waitMs = waitMsOf(next, inTheWay, settleMs, sinceMsOf(next));
     const isViolation = next.violation !== undefined && next.violation !== before?.violation;
     if (nowMs - sinceMsOf(next) < waitMs && !isViolation) waiting.push(next);
     else {
@@ -102,11 +114,11 @@ export function holdNarration(
       sentences.push({ ...next, shownAtMs: nowMs, readAtMs: readFromMs + readingMs(next) });
     }
   }
-  const hasRoom = sentences.map(textOf).join(' ').length <= MAX_LENGTH;
+  const fits = hasRoom(sentences);
   const stays = ({ place, readAtMs }: ShownSentence): boolean => {
     const next = waiting.find((one) => one.place === place);
     // It leaves no gap before other words for the same harm.
-    if (!next) return nowMs < readAtMs && hasRoom;
+    if (!next) return nowMs < readAtMs && fits;
     return next.mayStay === true || nowMs < readAtMs + (isAllClear ? 0 : MAX_SETTLE_MS);
   };
   sentences = sentences
@@ -117,7 +129,7 @@ export function holdNarration(
     shown: {
       lastInput,
       sentences,
-      waitingSinceMs: new Map(waiting.map((one) => [waitingKey(one), sinceMsOf(one)])),
+      waitingSinceMs: new Map(waiting.flatMap((one) => waitingKeys(one).map((key) => [key, sinceMsOf(one)]))),
     },
   };
 }
@@ -128,7 +140,8 @@ function stillTrue(
   { sentences, alsoTrue }: Brief,
   nowMs: number,
 ): ShownSentence[] {
-  const hasFaultEnded = shown.slice(0, 1).some((action) => !findSame(sentences, action));
+  const hasFaultEnded =
+    !sentences[0]?.isOnlyLoad && shown.slice(0, 1).some((action) => !findSame(sentences, action));
   return shown.flatMap((one, index) => {
     const same = findSame(sentences, one);
     // A fact that lapses for a moment does not blink.

@@ -38,6 +38,7 @@ function watch(visit: Visit): Frame[] {
   const frames: Frame[] = [];
   const byAction = new Map<string, Observation>();
   let held: HeldNarration | null = null;
+  let shownUnder = new Map<string, Observation>();
   for (const { session, ms, stepUs } of snapshotsOf(visit)) {
     const { playheadUs: nowUs, branch, sim } = session;
     const { narration: current = null, facts = [] } =
@@ -61,13 +62,16 @@ function watch(visit: Visit): Frame[] {
     );
     const [text, totals] = [textOf(held.narration), textOf(current)];
     const sentences = sentencesOf(text);
+    // What a timed fault did stays until it has been read, so it need not have followed the end of that fault.
+    const before = hasAction ? undefined : shownUnder;
+    shownUnder = new Map(sentences.map((one) => [one, before?.get(one) ?? seen]));
     const isViolated = sim.world.invariants.some(({ brokenAtUs }) => brokenAtUs >= seenPaused.actionUs);
     const wasViolated = sim.world.invariants.some(
       ({ brokenAtUs }) => brokenAtUs >= 0 && brokenAtUs <= nowUs - stepUs,
     );
     const isFirstViolation = isViolated && !wasViolated && current.rule === 'invariant';
     const problems = [
-      ...sentences.flatMap((one) => [...falseClaims(seen, one), ...olderEffects(seen, one)]),
+      ...[...shownUnder].flatMap(([one, under]) => [...falseClaims(seen, one), ...olderEffects(under, one)]),
       ...(text === '' || text.length > LONGEST || /[{|}]/.test(text.replace(' | ', ''))
         ? ['its length or markup']
         : []),
@@ -118,7 +122,7 @@ function untoldFacts(frames: readonly Frame[]): string[] {
   });
 }
 
-/** Sentences that come again with another number before the next action. */
+/** Sentences that come again with another number before the next action. That in `service-2` is part of a name. */
 function runningNumbers(frames: readonly Frame[]): string[] {
   const seen = new Map<string, string>();
   return frames.flatMap(({ current: { brief } }) =>
@@ -126,7 +130,7 @@ function runningNumbers(frames: readonly Frame[]): string[] {
       .slice(1)
       .map(textOf)
       .flatMap((text) => {
-        const wording = `${brief?.lastInput} ${text.replace(/\b\d[\d.,]*/g, '#')}`;
+        const wording = `${brief?.lastInput} ${text.replace(/(?<!\w-?)\d[\d.,]*/g, '#')}`;
         const before = seen.get(wording) ?? text;
         seen.set(wording, text);
         return before === text ? [] : `“${before}” became “${text}”`;
@@ -168,6 +172,29 @@ it.each(everyNth(testedLabs, 8, 5).map(({ id }) => id))(
       return [...new Set(found)].slice(0, 2).map((problem) => `${visit.inputs.join(', ')}: ${problem}`);
     });
     expect(problems).toEqual([]);
+  },
+);
+
+it.each([
+  ['backpressure', '9100ms isolate parser', /^Requests succeed, but items are queued/],
+  [
+    'observability',
+    '9100ms partition collector,orders | clients,front,auth,catalog,stock,pay,metrics,registry',
+    /^An alert fires/,
+  ],
+  ['api-gateway', '9100ms crash gateway', /^No request succeeds: they hang/],
+  ['pub-sub', '9100ms do shops request', /^You sent a request/],
+])(
+  '%s, %s: a fact whose words change stays on screen, and can be read',
+  { timeout: 60_000 },
+  async (id, input, words) => {
+    const [visit] = await visitsOf(id);
+    const frames = watch({ ...visit, inputs: [input] });
+    expect(frames.flatMap(({ sentences }) => sentences)).toContainEqual(expect.stringMatching(words));
+    expect(untoldFacts(frames)).toEqual([]);
+    expect(
+      replacedSentences(frames).filter(({ text, isCutShort }) => isCutShort && words.test(text)),
+    ).toEqual([]);
   },
 );
 

@@ -32,24 +32,29 @@ function totalWords(scene: Scene, amount: Amount): NarrationPart[] {
   return say`${countPart(told, harm.one, harm.many)}${told === count ? whereWords(shares) : []}${period}${why}`;
 }
 
+type Level = Pick<Amount, 'count' | 'harm' | 'shares' | 'isNew' | 'peers'>;
+
 /** `12 jobs are still queued at broker`. */
-export function levelWords({
-  count,
-  harm,
-  shares,
-  isNew,
-  peers = [],
-}: Pick<Amount, 'count' | 'harm' | 'shares' | 'isNew' | 'peers'>): NarrationPart[] {
+function levelWords({ count, harm, shares, isNew, peers = [] }: Level): NarrationPart[] {
   const [one, many] = [harm.one, harm.many].map((words) => (isNew ? words : still(words)));
   const others = peers.length > MAX_PEERS ? 'others of its group' : listed(peers);
   const also = peers.length > 0 ? [running(`, and about as many at ${others}`)] : [];
   return say`${countPart(count, one, many)}${whereWords(shares)}${also}`;
 }
 
+/** The singular and the word "still" come and go with the gauge's value, so each form holds while it is above 0. */
+export function levelStatement(level: Level, prefix = ''): Statement {
+  const forms = (level.count > 0 ? [1, 2] : []).flatMap((count) =>
+    [true, false].map((isNew) => say`${prefix}${levelWords({ ...level, count, isNew })}`),
+  );
+  return { parts: say`${prefix}${levelWords(level)}`, alsoTrue: forms };
+}
+
 export function harmWords(scene: Scene, { amount, succeeds }: FactOf<'harm' | 'pastHarm'>): Statement {
-  const harm = amount.isGauge ? levelWords(amount) : totalWords(scene, amount);
-  const parts = succeeds && scene.tightness === 0 ? say`requests succeed, but ${harm}` : harm;
-  return { parts, brief: (amount.isGauge || succeeds || amount.own === 0 ? claim : event)(parts) };
+  const prefix = succeeds && scene.tightness === 0 ? 'requests succeed, but ' : '';
+  if (amount.isGauge) return levelStatement(amount, prefix);
+  const parts = say`${prefix}${totalWords(scene, amount)}`;
+  return { parts, brief: (succeeds || amount.own === 0 ? claim : event)(parts) };
 }
 
 /** An invariant's own words. As a link, a node's id keeps its small letter at the start of the sentence. */

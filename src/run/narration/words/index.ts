@@ -8,7 +8,7 @@ import { describeCause, FAULT_REASONS, isAboutRequests } from '../../why/cause';
 import type { Fact, FactOf, Leadership, Remainder, ToldCause } from '../facts';
 import type { NarrationPart, Statement } from '../narration';
 import { formatSeconds } from '../../shared/quantities';
-import { damageWords, harmWords, levelWords } from './harm';
+import { damageWords, harmWords, levelStatement } from './harm';
 import { countPart, earlier, type Scene } from './onset';
 import { fromWords, requestWords } from './requests';
 
@@ -102,11 +102,9 @@ function remainderWords(scene: Scene, remainder: Remainder): Statement {
       return { parts: remainder.says ?? say`not all nodes are back in service` };
     case 'backlog': {
       const { at, count } = remainder;
-      return {
-        parts: at
-          ? levelWords({ ...remainder, shares: [{ id: at, count }], isNew: false })
-          : say`a backlog remains`,
-      };
+      return at
+        ? levelStatement({ ...remainder, shares: [{ id: at, count }], isNew: false })
+        : { parts: say`a backlog remains` };
     }
     case 'lag':
       return {
@@ -162,9 +160,9 @@ export function factWords(scene: Scene, fact: Fact): Statement {
         ? { parts: say`${fact.says}`, brief: claim(say`${fact.label} is not committed yet`) }
         : pastWords(say`${fact.says}`);
     case 'unfinished': {
-      const { parts, brief = claim(parts) } = remainderWords(scene, fact.remainder);
+      const { parts, brief = claim(parts), alsoTrue } = remainderWords(scene, fact.remainder);
       const hasPaused = 'amount' in fact.remainder && fact.remainder.amount.hasPaused;
-      return { parts: say`it ${hasPaused ? 'may not be' : 'is not'} over yet: ${parts}`, brief };
+      return { parts: say`it ${hasPaused ? 'may not be' : 'is not'} over yet: ${parts}`, brief, alsoTrue };
     }
     case 'recovered':
       return {

@@ -152,13 +152,15 @@ function failureWords(scene: Scene, fact: RequestFact): Statement | null {
   const from = fromWords(requests.names);
   const errors = errorWords(scene, requests);
   const silence = say`${'isNew' in fact && !fact.isNew && followsOtherFaults(scene) ? 'still ' : ''}no request${from} succeeds`;
+  const hanging = say`${silence}: they hang`;
   // A sentence names its clients once.
   const unnamed = { ...requests, names: [] };
   switch (fact.kind) {
     case 'outage': {
       const before = requests.baseline.errorRate > 1 / 2 ? `, but most failed before too` : '';
       const parts = scene.tightness > 1 ? silence : say`${silence}: ${errorWords(scene, unnamed)}${before}`;
-      return { parts, brief: claim(say`${silence}${before}`) };
+      const alsoTrue = requests.now.waitingMs >= STUCK_MS ? [hanging] : [];
+      return { parts, brief: claim(say`${silence}${before}`), alsoTrue };
     }
     case 'errors':
       return requests.errors && ongoingWords(scene, fact, requests.errors);
@@ -176,7 +178,7 @@ function failureWords(scene: Scene, fact: RequestFact): Statement | null {
     case 'pending':
       return lastingWords(afterErrors(scene, requests, pendingWords(requests, fact.isNew)), requests);
     case 'stalled':
-      return { parts: say`${silence}: ${pendingWords(unnamed)}`, brief: claim(say`${silence}: they hang`) };
+      return { parts: say`${silence}: ${pendingWords(unnamed)}`, brief: claim(hanging) };
     default:
       return null;
   }

@@ -40,7 +40,7 @@ export interface Frame {
   last: readonly NarrationPart[][];
 }
 
-type PlacedStatement = Statement & Pick<PlacedSentence, 'place'>;
+type PlacedStatement = Statement & Pick<PlacedSentence, 'place' | 'topic'>;
 
 export type NarrationText = Pick<Narration, 'parts' | 'brief'> & { facts: readonly Fact[] };
 
@@ -80,6 +80,7 @@ function statementsOf(scene: Scene, frame: Frame, facts: readonly Fact[]): Place
     ...facts.map((fact) => ({
       ...factWords(scene, fact),
       place: fact.kind === 'downtime' ? PLACES.downtime : placeOf(fact, facts),
+      topic: [fact.kind, ...(fact.nodes ?? [])].join(' '),
     })),
     ...frame.last.map((parts) => ({ parts, place: PLACES.last })),
   ].sort((a, b) => a.place - b.place);
@@ -106,10 +107,12 @@ function playingText(
     ...(remark ? [{ parts: [], brief: remark, place: PLACES.remark }] : []),
     ...statementsOf(scene, frame, facts),
   ];
-  const allTrue = TIGHTNESSES.flatMap((tightness) => statementsOf({ ...scene, tightness }, frame, measured));
+  const allTrue = TIGHTNESSES.flatMap((tightness) =>
+    statementsOf({ ...scene, tightness }, frame, measured),
+  ).flatMap((one) => [one, ...(one.alsoTrue ?? []).map((parts) => ({ parts }))]);
   return {
     lastInput: branch.inputs.findLast(({ atUs, muted }) => !muted && atUs <= playheadUs + 1)?.id ?? '',
-    sentences: statements.map((one) => ({ ...briefOf(one), place: one.place })),
+    sentences: statements.map((one) => ({ ...briefOf(one), place: one.place, topic: one.topic })),
     alsoTrue: [...new Set(allTrue.map((one) => textOf(briefOf(one).parts)))],
   };
 }
