@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import entries from 'virtual:search-entries';
 import { expect, it } from 'vitest';
+import { labEntries } from '../../../labs/index';
 import { releasedLabIds } from '../../../labs/testing/open-lab';
 import { findHeadings } from './find-headings';
 import { realismOf } from './how-real';
