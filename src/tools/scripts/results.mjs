@@ -20,6 +20,9 @@ import { filesBelow } from './files.mjs';
 
 /** @typedef {Record<string, string>} Tree the hash of each file */
 
+/** Packing writes this file, also during a test. */
+const GENERATED = 'SKILL.md';
+
 export const resultsFolder = () =>
   join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'faultline', 'test-results');
 
@@ -28,7 +31,7 @@ const hashOf = (content) => createHash('sha256').update(content).digest('hex').s
 
 /** @returns {Tree} */
 export function presentTree() {
-  const top = readdirSync(root).filter((name) => /\.(json|ts|js|html|md)$/.test(name));
+  const top = readdirSync(root).filter((name) => /\.(json|ts|js|html|md)$/.test(name) && name !== GENERATED);
   const files = [...top, ...['src', 'e2e', 'public', 'docs', '.github'].flatMap(filesBelow)].sort();
   return Object.fromEntries(files.map((file) => [file, hashOf(readFileSync(join(root, file)))]));
 }
