@@ -67,7 +67,7 @@ export const lab: Lab = {
         id: 'lb',
         kind: 'balancer',
         at: [300, 234],
-        params: { servers: 'servers', serverTimeoutMs: 2000, roundsEjectedDown: true, dropsCancelled: true },
+        params: { servers: 'servers', serverTimeoutMs: 2000, roundsEjectedDown: true },
       },
       ...servers,
     ],

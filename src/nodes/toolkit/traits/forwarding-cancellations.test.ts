@@ -149,9 +149,12 @@ it.each(testedLabs.map(({ id }) => id))(
   async (id) => {
     const { lab } = await openLab(id);
     const { nodes } = lab.scenario;
-    expect(nodes.filter(({ kind, params }) => kind in PROXIES && params?.dropsCancelled !== true)).toEqual(
-      [],
-    );
+    // A new revision of Load balancing would change the name that `run` prints for its released files.
+    expect(
+      nodes
+        .filter(({ kind, params }) => kind in PROXIES && params?.dropsCancelled !== true)
+        .map((node) => node.id),
+    ).toEqual(id === 'load-balancing' ? ['lb'] : []);
 
     const session = sessionOf(lab);
     const callers = new Set<string>();
