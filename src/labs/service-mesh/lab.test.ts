@@ -50,6 +50,14 @@ describe('the mesh', BUSY, () => {
     expect(rulesSent({ 'control.breakerKeepWindow': true })).toEqual(['tripRule', 'keepWindow']);
   });
 
+  it('sends the rule of the retry budget only when it is not the default, for the same reason', () => {
+    const ruleSent = (rule: string) => {
+      const { sim } = runFor(lab, 1, { knobs: { 'control.retry': true, 'control.retryBudgetRule': rule } });
+      return sidecarOf(sim.node('web'))?.routes?.policies.find(({ id }) => id === 'retry')?.params.budgetRule;
+    };
+    expect(['requests', 'successes'].map(ruleSent)).toEqual([undefined, 'successes']);
+  });
+
   it('has ten sidecars, whose calls follow the routes of the control plane', () => {
     expect(instances).toHaveLength(10);
     const run = runViewOf(

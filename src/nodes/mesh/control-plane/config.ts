@@ -15,10 +15,15 @@ export function servicesOf({ params }: ControlContext): string[] {
 
 /** The trace hash reads the routes, so these options are sent only when they are on: released runs keep their hash. */
 function withoutUnusedOptions({ id, params }: PolicyUse): PolicyUse {
-  const { countAtStart, keepWindow, ...others } = params;
+  const { countAtStart, keepWindow, budgetRule, ...others } = params;
   return {
     id,
-    params: { ...others, ...(countAtStart && { countAtStart }), ...(keepWindow && { keepWindow }) },
+    params: {
+      ...others,
+      ...(countAtStart && { countAtStart }),
+      ...(keepWindow && { keepWindow }),
+      ...(budgetRule === 'successes' && { budgetRule }),
+    },
   };
 }
 
@@ -42,7 +47,7 @@ export function routesOf(
   });
   const policies = [
     ...within(params.timeoutMs),
-    ...policyUse('retry', 'retry', retryParams, params),
+    ...policyUse('retry', 'retry', retryParams, params).map(withoutUnusedOptions),
     ...policyUse('circuit-breaker', 'breaker', breakerParams, params).map(withoutUnusedOptions),
   ];
   return { $shared: true, version, services, policies, isPermissive, loadsUnchecked, forgetsFile };
