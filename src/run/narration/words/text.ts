@@ -40,7 +40,7 @@ export interface Frame {
   last: readonly NarrationPart[][];
 }
 
-type PlacedStatement = Statement & Pick<PlacedSentence, 'place' | 'topic'>;
+type PlacedStatement = Statement & Omit<PlacedSentence, keyof BriefSentence>;
 
 export type NarrationText = Pick<Narration, 'parts' | 'brief'> & { facts: readonly Fact[] };
 

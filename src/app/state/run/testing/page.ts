@@ -1,7 +1,7 @@
 /**
  * A test harness for the run controller, with a real host and fake browser APIs. The test advances time and messages.
  */
-import { afterEach, beforeEach, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import { chain } from '../../../../run/testing/sessions';
 import type { Lab } from '../../../../scenario/lab/types';
 import { HostWorker } from './host-worker';
@@ -84,5 +84,10 @@ export function installFakeBrowser(): void {
     vi.restoreAllMocks();
     vi.useRealTimers();
     vi.unstubAllGlobals();
+  });
+
+  // The next file in this process must not get the last controller, whose worker answers only in `settle`.
+  afterAll(() => {
+    vi.resetModules();
   });
 }
