@@ -35,6 +35,16 @@ describe('the line', () => {
     ]);
   });
 
+  it('offers no link that its next fix would remove again', () => {
+    // The worker is the likeliest caller of `api-b`, and would then feed its own queue.
+    const drawing = draw(
+      'clients queue service queue worker service clients>jobs jobs>api api>jobs-b jobs-b>worker api-b>api',
+    );
+    const { said } = doneForMe(drawing);
+    expect(said.join()).not.toContain('the work never ends');
+    expect(said.length).toBeLessThan(20);
+  });
+
   it.each(PALETTE.filter(({ family }) => family).map(({ id }) => id))(
     'makes a working system around %s',
     (id) => {

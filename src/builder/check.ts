@@ -8,7 +8,7 @@ import { specOf, valuesOf, type Kinds } from './kinds';
 import { drawnLinks, portsOf, usedCards } from './links';
 import { loadFinding } from './overload';
 import { andThen, type Edit } from './settle';
-import { firstTrap } from './traps';
+import { cardsInCycles, firstTrap } from './traps';
 
 /** So many callers are tried for a part that nobody uses. */
 const TRIED = 4;
@@ -130,10 +130,12 @@ const unused: Rule = (kinds, scenario) => {
   if (idle.length === 0) return undefined;
   const [card] = idle;
   const says = `It runs, and {${card.name}} has nothing to do.`;
+  const helps = (next: Scenario): boolean =>
+    idleIn(next).length < idle.length && cardsInCycles(kinds, next) <= cardsInCycles(kinds, scenario);
   for (const caller of callersFor(kinds, scenario, card, usedCards(kinds, scenario)).slice(0, TRIED)) {
     const port = portFor(kinds, scenario, caller, card);
     const edit = connect(kinds, scenario, caller.name, port, card.name);
-    if (edit.ok && !port.startsWith('.') && idleIn(edit.value).length < idle.length)
+    if (edit.ok && !port.startsWith('.') && helps(edit.value))
       return gap(
         says,
         `Drag from the ${port} port of {${caller.name}} to {${card.name}}.${remarkOn(kinds, scenario, caller, card)}`,

@@ -102,6 +102,13 @@ const endlessMessages: Trap = (kinds, scenario, { name, front }) => {
   };
 };
 
+/** The fix for a cycle removes a link, so no other fix may draw one that closes a cycle. */
+export function cardsInCycles(kinds: Kinds, scenario: Scenario): number {
+  return cardsOf(scenario).filter((card) =>
+    [circle, endlessMessages].some((trap) => trap(kinds, scenario, card)),
+  ).length;
+}
+
 const tooFewCopies: Trap = (kinds, scenario, { name, front, count }) => {
   const { replicas, group } = valuesOf(kinds, front);
   return (
