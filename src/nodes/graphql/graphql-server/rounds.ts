@@ -1,5 +1,13 @@
 /** The life of a query in simulated time: round after round, through a pool of connections. */
-import { escapeBraces, isGood, US_PER_MS, US_PER_S, type Ended, type Status } from '../../../kernel/index';
+import {
+  copyPlain,
+  escapeBraces,
+  isGood,
+  US_PER_MS,
+  US_PER_S,
+  type Ended,
+  type Status,
+} from '../../../kernel/index';
 import { giveBack, take } from '../../../patterns/bulkhead/index';
 import { counted } from '../../wording/phrases';
 import type { SqlMessages } from '../messages';
@@ -202,7 +210,7 @@ export function end(ctx: ServerContext, state: ServerState, run: Run, status: St
   if (run.pendingQueries > 0) state.pool.line = state.pool.line.filter((id) => id !== run.id);
   if (run.isMain) state.last = run;
   if (run.isMain && (state.sampled?.endedAtUs ?? -1) < ctx.nowUs - (ctx.nowUs % US_PER_S))
-    state.sampled = run;
+    state.sampled = copyPlain(run);
   if (state.own === run.id) state.own = run;
   const { json } = run.plan;
   if (run.message)
