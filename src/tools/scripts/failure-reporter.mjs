@@ -19,7 +19,12 @@ import { root } from './failure.mjs';
  * @param {import('vitest').SerializedError} error
  * @returns {TestFailure}
  */
-function toFailure(module, test, { message, diff, stacks }) {
+function toFailure(module, test, { message, diff, stacks, cause }) {
+  // A failed property names only its input. What went wrong is in its cause.
+  if (cause) {
+    const inner = toFailure(module, test, cause);
+    return { ...inner, message: `${inner.message}\n${message}` };
+  }
   const frame = stacks?.find(({ file }) => !file.includes('node_modules'));
   const path = frame ? `${frame.file}:${frame.line}` : (module?.moduleId ?? root);
   const place = relative(root, path).replaceAll('\\', '/');
