@@ -74,9 +74,10 @@ export const experiments: readonly Experiment[] = [
     id: 'primary-gone',
     title: 'The primary is down',
     expect:
-      'While s1 is down, no request succeeds with linearizable. With causal the other two replicas stay available.',
+      'While s1 is down, no request succeeds with linearizable. With causal the other two replicas stay available, because they have all writes of s1: nobody writes just before the crash.',
     knobs: strong.knobs,
-    inputs: ['4s..12s crash s1'],
+    // A session that has seen a write that only s1 has would wait for s1 with causal too.
+    inputs: ['2.5s set c.writeRatio 0', '4s set c.writeRatio 0.3', '4s..12s crash s1'],
     beside: { title: 'causal', knobs: { 'c.model': 'causal' } },
     untilSec: 20,
     nodes: ['s1'],

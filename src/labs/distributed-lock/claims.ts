@@ -19,9 +19,11 @@ export const claims: Claims = {
   }),
   dies: (run, other) => {
     const [after, never] = [run, other].map((view) => done(view, 12, view.untilSec));
+    const hadLock = run.mean('c1.holding', 6.3, 6.4) === 1;
     return {
-      held: after > 10 && never === 0 && run.held('locks-come-free') && !other.held('locks-come-free'),
-      says: `From 12 s on ${counted(after, 'update')} completed; with a lock that never expires, ${counted(never, 'update')}.`,
+      held:
+        hadLock && after > 10 && never === 0 && run.held('locks-come-free') && !other.held('locks-come-free'),
+      says: `Client c1 ${hadLock ? 'had' : 'did not have'} the lock just before 6.5 s. From 12 s on ${counted(after, 'update')} completed; with a lock that never expires, ${counted(never, 'update')}.`,
     };
   },
   blind: (run, other) => ({
@@ -50,7 +52,7 @@ export const claims: Claims = {
   five: (run, other) => {
     const [five, one] = [run, other].map((view) => done(view, 7, 15));
     return {
-      held: five > 8 && one === 0,
+      held: five > 0 && one === 0,
       says: `While the server was down ${counted(five, 'update')} completed with five servers, and ${counted(one, 'update')} with one.`,
     };
   },

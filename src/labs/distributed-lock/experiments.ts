@@ -20,7 +20,8 @@ export const experiments: readonly Experiment[] = [
     title: 'The holder crashes',
     expect:
       'Client c1 crashes with the lock. The others wait until the lock expires, and continue. When c1 sends an expiry time instead of a duration, the lock never expires, and no client gets it again.',
-    inputs: ['5s do c1 stall', '7.5s crash c1'],
+    // The lock is not fair, so the others rest until c1 has it. c1 crashes within the TTL.
+    inputs: ['3s spike c2 0x 3.5s', '3s spike c3 0x 3.5s', '5s do c1 stall', '6.5s crash c1'],
     beside: { title: 'sends an expiry time', knobs: { 'clients.sendsInstant': true } },
     untilSec: 30,
     pace: 2,

@@ -1,5 +1,5 @@
 import type { Claims, RunView } from '../../scenario/lab/types';
-import { invariantResult } from '../claim-words';
+import { counted, invariantResult } from '../claim-words';
 import { LIMITS } from './experiments';
 
 const INVARIANTS = [
@@ -28,19 +28,20 @@ function meanReplayed(run: RunView): number {
 export const claims: Claims = {
   'two-writers': (run, other) => {
     const [own, instead] = [run, other].map((view) => view.count('store.conflicts'));
+    const failed = run.count('errorsPerSec');
     return {
       held:
         own > LIMITS.twoWritersConflicts &&
         allHeld(run) &&
-        run.count('errorsPerSec') === 0 &&
+        failed === 0 &&
         instead === 0 &&
         !other.held('nothing-overlooked') &&
         !other.held('never-overdrawn'),
       says:
-        `${own} appends were rejected, and ` +
+        `${own} appends were rejected, ${counted(failed, 'request')} failed, and ` +
         `${allHeld(run) ? 'every invariant held' : 'an invariant was violated'}. Without an expected version ` +
-        `${instead} were rejected, and overdrafts were ` +
-        `${other.held('never-overdrawn') ? 'not found' : 'found'}.`,
+        `${instead} were rejected, ${other.held('nothing-overlooked') ? 'no update was' : 'updates were'} lost, and ` +
+        `${other.held('never-overdrawn') ? 'no' : 'an'} account was overdrawn.`,
     };
   },
   overdraft: (run) => {

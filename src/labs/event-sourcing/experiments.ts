@@ -15,7 +15,13 @@ export const experiments: readonly Experiment[] = [
     id: 'two-writers',
     title: 'Two services change the same accounts',
     expect: `Each service often decides on stale data. More than ${LIMITS.twoWritersConflicts} appends are rejected and retried, and no invariant is violated. Without an expected version none is rejected, updates are lost, and an account is overdrawn.`,
-    knobs: { 'users.routing': 'any', 'users.accounts': 2, 'users.meanEuros': 400 },
+    // Only a low balance can be overdrawn, so withdrawals outweigh deposits.
+    knobs: {
+      'users.routing': 'any',
+      'users.accounts': 2,
+      'users.meanEuros': 400,
+      'users.withdrawRatio': 0.7,
+    },
     beside: { title: 'no expected version', knobs: { 'services.noExpectedVersion': true } },
     untilSec: 30,
     nodes: ['store'],

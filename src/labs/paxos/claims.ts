@@ -40,9 +40,10 @@ const twoValues: Claim = (run, other) => {
 export const claims: Claims = {
   'leader-crashes': (run) => {
     const [taken, failed] = [count(run, 'valuesTakenOver', 1.5), count(run, 'errorsPerSec')];
+    const later = count(run, 'requests.completed', 3);
     return {
-      held: isSafe(run) && taken > 0 && failed === 0 && count(run, 'requests.completed', 3) > 0,
-      says: `Values that the next leader adopted: ${taken}. Requests that failed: ${failed}.`,
+      held: isSafe(run) && taken > 0 && failed === 0 && later > 0,
+      says: `Values that the next leader adopted: ${taken}. Requests that failed: ${failed}; that succeeded from 3 s on: ${later}. ${isSafe(run) ? 'Every invariant held' : 'An invariant was violated'}.`,
     };
   },
   'chosen-first': endsWith(['apple', 'apple'], 1),

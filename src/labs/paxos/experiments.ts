@@ -137,7 +137,6 @@ export const experiments: readonly Experiment[] = [
     title: 'The leader crashes',
     expect:
       'The leader crashes while a write is on its way to the others. The next leader finds their votes and proposes that write again. No request fails.',
-    knobs: EXACT_DELAYS,
     inputs: [S1_LEADS, '1500ms do c1 write', '1530ms crash s1'],
     untilSec: 4,
     nodes: ['s1'],

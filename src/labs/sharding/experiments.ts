@@ -50,7 +50,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'one-more',
     title: 'Add a machine',
-    expect: `With a hash ring the fifth machine gets about ${fraction(LIMITS.ringMovedShare)} of the rows, in pieces from the others, and no others move. With hash modulo n about ${fraction(LIMITS.moduloMovedShare)} of all rows move.`,
+    expect: `A hash ring scatters the keys, so a report reads from all four shards. The fifth machine gets about ${fraction(LIMITS.ringMovedShare)} of the rows, in pieces from the others, and no others move. With hash modulo n about ${fraction(LIMITS.moduloMovedShare)} of all rows move.`,
     knobs: consistentHash.knobs,
     inputs: ['4s join s5'],
     beside: { title: 'hash modulo n', knobs: hash.knobs },

@@ -21,10 +21,12 @@ export const claims: Claims = {
   },
   fetch: (run) => {
     const [before, after] = [run.mean('posts.behindSec', 6, 7), run.mean('posts.behindSec', 9, 12)];
-    const [seen, reads] = [run.count('celebritySeen', 8, 12), run.count('readers.requests.arrived', 8, 12)];
+    // A read gets its page some 60 ms after its feed is looked up, so the last ones may still be on their way.
+    const reads = ['f1', 'f2', 'f3'].reduce((sum, id) => sum + run.count(`${id}.looks`, 8, 11.9), 0);
+    const without = Math.max(0, reads - run.count('celebritySeen', 8, 12));
     return {
-      held: before >= 3 && after === 0 && seen >= reads - 1,
-      says: `Posts were ${whole(before)} s late, and then ${whole(after)} s. From 8 s on, ${whole(seen)} reads showed her photo.`,
+      held: before >= 3 && after === 0 && reads > 0 && without === 0,
+      says: `Posts were ${whole(before)} s late, and then ${whole(after)} s. From 8 s on, ${whole(reads - without)} of ${whole(reads)} reads showed her photo.`,
     };
   },
   'writer-down': (run) => {
