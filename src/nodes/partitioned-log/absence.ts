@@ -22,13 +22,17 @@ export function withoutConsumer({ gone, nodes, count }: DowntimeContext): string
   if (!coordinator.up)
     return `without {${coordinator.id}}, no partition is reassigned${commitFirst(nodes) ? ' and no new record is processed' : ''}`;
   if (group.members.length === 0) return null;
-  if (group.joining) return 'its heartbeats have stopped, so the partitions are reassigned';
+  // The partitions of a member that has left have no owner.
+  const owned = ownedBy(group, group.joining ? '' : gone.id).map((partition) => `p${partition}`);
+  const unread = owned.length > 0 ? `nobody reads ${listed(owned)}` : null;
+  // A rebalance is too short for a sentence of its own while the run plays, which shows only the first.
+  if (group.joining)
+    return unread === null
+      ? 'its heartbeats have stopped, so the partitions are reassigned'
+      : `${unread}. The group has noticed that, and rebalances`;
   if (group.members.some(({ id }) => id === gone.id)) {
-    const owned = ownedBy(group, gone.id).map((partition) => `p${partition}`);
     const sec = String(Number(coordinator.params.sessionTimeoutMs) / 1000);
-    return owned.length > 0
-      ? `nobody reads ${listed(owned)}. The group notices that after ${sec} s without a heartbeat`
-      : null;
+    return unread && `${unread}. The group notices that after ${sec} s without a heartbeat`;
   }
   const results = nodes.find(({ kind }) => kind === RESULTS);
   const repeats = results ? count(results, 'repeats') : 0;

@@ -128,7 +128,8 @@ type FactData =
       losses: readonly Amount[];
       isNew: boolean;
     }
-  | { kind: 'harm' | 'pastHarm'; amount: Amount; succeeds?: boolean }
+  /** `others`: the other gauges that are unusually high. */
+  | { kind: 'harm' | 'pastHarm'; amount: Amount; others?: readonly Amount[]; succeeds?: boolean }
   /** A `plainCause` only says which node the requests have met, and a `linkCause` that they met the only fault. */
   | { kind: 'cause' | 'plainCause' | 'linkCause'; cause: ToldCause }
   | { kind: 'wait'; wait: Wait; says: NarrationPart[]; cause?: ToldCause }

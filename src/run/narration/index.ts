@@ -14,6 +14,7 @@ import { describeInput, describeLatestAction, describeRejection } from './action
 import { NarrationContext } from './context';
 import { firstEffect } from './effect';
 import type { Fact } from './facts';
+import { measureWaits } from './measure/cause';
 import { isOver, measureAftermath, measureFacts, measureLingering } from './measure/index';
 import { findSelfHealing } from './measure/reactions';
 import type { Narration, Opening } from './narration';
@@ -76,7 +77,7 @@ export function narrateWithFacts(
   };
   const measured = action ? measureFacts(context) : request ? measureAftermath(context) : [];
   const chosen = chooseFacts(measured.filter((fact) => !readsAsSuccess(fact, rejection, outcome)));
-  const { facts, parts, brief } = tellFacts(context, frame, chosen, measured);
+  const { facts, parts, brief } = tellFacts(context, frame, chosen, [...measured, ...measureWaits(context)]);
   const narration: Narration = {
     parts,
     brief,

@@ -122,6 +122,18 @@ it('lets a claim be read that is still true, but no longer worth telling', () =>
   });
 });
 
+it.each([
+  ['Calls are queued: db is slow.', 2_000],
+  ['Calls are queued, and some fail.', 2_000],
+  ['Calls are queued no longer.', 1_250],
+])('keeps a claim only if “%s” adds a clause to it', (longer, leavesAtMs) => {
+  const texts = play({
+    0: narration([claim('Calls are queued.')]),
+    1_250: narration([], crash, 'i1', [longer]),
+  });
+  expect(texts[leavesAtMs]).toBe('db crashed.');
+});
+
 it('shows an action of the user at once, and the end of a timed fault when the fault has been read', () => {
   const restart = event('db restarted.', 0);
   expect(play({ 0: narration([errors]), 250: narration([], restart, 'i2') })[250]).toBe('db restarted.');

@@ -134,6 +134,11 @@ export function holdNarration(
   };
 }
 
+/** A sentence that has only gained a clause, such as its reason, still says what it did. */
+function implies(text: string, shorter: string): boolean {
+  return text === shorter || [': ', ', '].some((mark) => text.startsWith(shorter.slice(0, -1) + mark));
+}
+
 /** The sentences on screen that may remain there, each in its present place. */
 function stillTrue(
   shown: readonly ShownSentence[],
@@ -149,6 +154,6 @@ function stillTrue(
     if (same) return { ...same, shownAtMs: one.shownAtMs, readAtMs };
     // When a fault ends by itself, what was said of its nodes may have become false.
     const isOutdated = hasFaultEnded && index > 0 && one.parts.some(({ link }) => link && 'node' in link);
-    return alsoTrue.includes(textOf(one)) || (one.mayStay && !isOutdated) ? one : [];
+    return alsoTrue.some((text) => implies(text, textOf(one))) || (one.mayStay && !isOutdated) ? one : [];
   });
 }

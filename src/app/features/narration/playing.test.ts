@@ -183,6 +183,9 @@ it.each([
     /^An alert fires/,
   ],
   ['api-gateway', '9100ms crash gateway', /^No request succeeds: they hang/],
+  ['distributed-lock', '9100ms isolate l1', /cannot acquire the lock without l1/],
+  ['outbox', '9100ms crash shipments', /^Requests succeed, but jobs/],
+  ['partitioned-log', '9100ms crash c2', /^Nobody reads|^Its heartbeats/],
   ['pub-sub', '9100ms do shops request', /^You sent a request/],
 ])(
   '%s, %s: a fact whose words change stays on screen, and can be read',

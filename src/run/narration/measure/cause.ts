@@ -145,13 +145,18 @@ function waitFact(context: NarrationContext, wait: Wait, cause?: ToldCause): Fac
   return says && { kind: 'wait', wait, says, cause, nodes: nodesIn(says) };
 }
 
-/** The reason for which work waits at most nodes. One that explains the harm comes first. */
-export function measureWait(context: NarrationContext, harm: Fact | null): FactOf<'wait'> | null {
+/** Why work waits, for each node where it does. */
+export function measureWaits(context: NarrationContext): FactOf<'wait'>[] {
   const isolated = context.isolatedIds();
-  const facts = context.nodes
+  return context.nodes
     .filter(({ id }) => !isolated.includes(id))
     .flatMap((one) => waitAt(context.session.model, context.world, one) ?? [])
     .flatMap((wait) => waitFact(context, wait) ?? []);
+}
+
+/** The reason for which work waits at most nodes. One that explains the harm comes first. */
+export function measureWait(context: NarrationContext, harm: Fact | null): FactOf<'wait'> | null {
+  const facts = measureWaits(context);
   const count = ({ wait }: FactOf<'wait'>): number =>
     facts.filter((one) => one.wait.reason === wait.reason).length;
   return (

@@ -157,7 +157,9 @@ export function measureHarm(context: NarrationContext): Extract<Fact, { amount: 
   const excess = ({ count, usual }: Amount): number => (count - usual) / Math.sqrt(usual + 1);
   const facts = worst.map(({ fact }) => fact).sort((a, b) => excess(b.amount) - excess(a.amount));
   const fact = facts.find(({ kind }) => kind === 'harm') ?? facts.at(0);
-  return fact ? { ...fact, amount: { ...fact.amount, peers: peersOf(context, fact.amount) } } : null;
+  if (!fact) return null;
+  const others = measured.map((one) => one.fact.amount).filter((one) => one.isGauge && one !== fact.amount);
+  return { ...fact, amount: { ...fact.amount, peers: peersOf(context, fact.amount) }, others };
 }
 
 /** The other drawn members of a node's group whose gauge is about as high as its own. */

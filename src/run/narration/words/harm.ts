@@ -43,18 +43,27 @@ function levelWords({ count, harm, shares, isNew, peers = [] }: Level): Narratio
 }
 
 /** The singular and the word "still" come and go with the gauge's value, so each form holds while it is above 0. */
-export function levelStatement(level: Level, prefix = ''): Statement {
-  const forms = (level.count > 0 ? [1, 2] : []).flatMap((count) =>
+function levelForms(level: Level, prefix: string): NarrationPart[][] {
+  return (level.count > 0 ? [1, 2] : []).flatMap((count) =>
     [true, false].map((isNew) => say`${prefix}${levelWords({ ...level, count, isNew })}`),
   );
-  return { parts: say`${prefix}${levelWords(level)}`, alsoTrue: forms };
 }
 
-export function harmWords(scene: Scene, { amount, succeeds }: FactOf<'harm' | 'pastHarm'>): Statement {
+export function levelStatement(level: Level): Statement {
+  return { parts: levelWords(level), alsoTrue: levelForms(level, '') };
+}
+
+export function harmWords(
+  scene: Scene,
+  { amount, others = [], succeeds }: FactOf<'harm' | 'pastHarm'>,
+): Statement {
   const prefix = succeeds && scene.tightness === 0 ? 'requests succeed, but ' : '';
-  if (amount.isGauge) return levelStatement(amount, prefix);
+  const alsoTrue = [amount, ...others]
+    .filter(({ isGauge }) => isGauge)
+    .flatMap((level) => levelForms(level, prefix));
+  if (amount.isGauge) return { parts: say`${prefix}${levelWords(amount)}`, alsoTrue };
   const parts = say`${prefix}${totalWords(scene, amount)}`;
-  return { parts, brief: (succeeds || amount.own === 0 ? claim : event)(parts) };
+  return { parts, brief: (succeeds || amount.own === 0 ? claim : event)(parts), alsoTrue };
 }
 
 /** An invariant's own words. As a link, a node's id keeps its small letter at the start of the sentence. */

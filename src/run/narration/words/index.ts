@@ -96,6 +96,12 @@ function causeWords({ tightness }: Scene, cause: ToldCause, ownWords?: Narration
   return { parts: say`the latest ${verb} because ${parts}`, brief };
 }
 
+/** A cause is put down to a group or to one of its members, depending on which of them the last requests have met. */
+function groupCauseWords({ session: { model } }: Scene, cause: ToldCause): NarrationPart[][] {
+  const member = model.nodes.find(({ id }) => id === cause.part);
+  return member ? [withLinks(describeCause({ ...cause, part: member.group }, cause.affected.outcome))] : [];
+}
+
 function remainderWords(scene: Scene, remainder: Remainder): Statement {
   switch (remainder.kind) {
     case 'catchUp':
@@ -130,7 +136,7 @@ export function factWords(scene: Scene, fact: Fact): Statement {
     case 'cause':
     case 'linkCause':
     case 'plainCause':
-      return causeWords(scene, fact.cause);
+      return { ...causeWords(scene, fact.cause), alsoTrue: groupCauseWords(scene, fact.cause) };
     case 'wait':
       return fact.cause ? causeWords(scene, fact.cause, fact.says) : { parts: fact.says };
     case 'silentClients':

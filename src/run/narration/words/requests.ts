@@ -125,7 +125,7 @@ function degradationWords(
 function ongoingWords(scene: Scene, { requests, mostHang }: FactOf<'errors'>, errors: Errors): Statement {
   const { now, baseline } = requests;
   const count = errorWords(scene, requests);
-  if (mostHang) return { parts: say`${count}, and ${pendingWords({ ...requests, names: [] })}` };
+  if (mostHang) return lastingWords(say`${count}, and ${pendingWords({ ...requests, names: [] })}`, requests);
   const fallbacks =
     now.fallback > 2 * baseline.fallback
       ? say`, and ${running(`${formatRate(now.fallback)} req/s`, 'others')} get a fallback`
@@ -166,11 +166,11 @@ function failureWords(scene: Scene, fact: RequestFact): Statement | null {
       return requests.errors && ongoingWords(scene, fact, requests.errors);
     case 'othersFail':
       // A second count would only confuse.
-      return {
-        parts: fact.isOutage
-          ? silence
-          : say`${running(`${formatRatio(requests.now.errorRate)} of the `)}requests${from} fail`,
-      };
+      if (fact.isOutage) return { parts: silence };
+      return lastingWords(
+        say`${running(`${formatRatio(requests.now.errorRate)} of the `)}requests${from} fail`,
+        requests,
+      );
     case 'errorCount':
       return { parts: errors, brief: event(errors) };
     case 'unconfirmed':
@@ -204,11 +204,13 @@ export function requestWords(scene: Scene, fact: RequestFact): Statement {
       const failing = say`${succeeding ? `${succeeding}s succeed, but ` : ''}no ${type}${fromWords(group ? [group] : [])} has succeeded since`;
       return { parts: say`${errors}; ${failing}` };
     }
-    case 'errorsStopped':
+    case 'errorsStopped': {
       if (fact.without !== undefined && !scene.hasReaction)
         return { parts: say`${errors}${running(quiet)}: new ones succeed without ${node(fact.without)}` };
-      if (scene.isRecovered) return lastingWords(say`${errors}${running(quiet)}`, requests);
-      return { parts: say`${errors}${running(quiet, ', but new ones succeed')}` };
+      const parts = say`${errors}${running(quiet, ', but new ones succeed')}`;
+      if (!scene.isRecovered) return { parts };
+      return { ...lastingWords(say`${errors}${running(quiet)}`, requests), alsoTrue: [parts] };
+    }
     case 'usualErrors':
       return {
         parts: say`${errors}, about as often as before`,

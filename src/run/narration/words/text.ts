@@ -120,6 +120,7 @@ function playingText(
 /**
  * Leaves out details, and then the least important facts, until the text fits. The cause is worth more than a count.
  * @param facts the most important first
+ * @param measured all that hold, whether they are told or not
  */
 export function tellFacts(
   context: NarrationContext,
