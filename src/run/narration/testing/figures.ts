@@ -250,6 +250,13 @@ const CLAIMS: readonly Claim[] = [
       numberOf(some) === Math.floor(numberOf(all) / 2) + 1,
   ],
   [
+    `miss their quorum of (${NUMBER})`,
+    ({ session }, needed) =>
+      session.model.nodes.some(
+        ({ params }) => numberOf(needed) === Math.floor(Number(params.replicas) / 2) + 1,
+      ),
+  ],
+  [
     `after ${TIME}`,
     (sample, words) =>
       sample.session.marks.some(
