@@ -51,6 +51,7 @@ export const cacheParams = {
     help: 'A warm start fills the whole capacity. Off: it fills at most 20,000 entries.',
     default: false,
     restarts: true,
+    when: { param: 'startsWarm', is: [true] },
   }),
   lookupTimeMs: real({
     title: 'Lookup latency',

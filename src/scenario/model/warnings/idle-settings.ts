@@ -135,6 +135,40 @@ const singleAttempts: Why = (around) => {
   return isPlain && !waits && whileIs('retry', false)(around);
 };
 
+/** Without a pool, the protocols differ only in the limit on streams. Each worker has one call open at a time. */
+const spareStreams: Why = ({ node, wires }) => {
+  const { params, tables = {} } = node;
+  const isPlain = calleesOf(tables).length === 0 && !linkSettings(tables).some((one) => one.sideBySide);
+  return (
+    isPlain &&
+    wires.some((wire) => wire.from === node && isCall(wire)) &&
+    params.connections === 0 &&
+    !params.connectionsLeak &&
+    Number(params.workers) <= Number(params.maxStreams) &&
+    ' while {me}.connections is 0 and {me}.workers is at most {me}.maxStreams: no call waits for a connection'
+  );
+};
+
+const noLookups: Why = ({ node, model, wires }) => {
+  const router = model.nodes.find(
+    ({ kind, params }) => kind.kind === 'shard-router' && params.shards === node.params.shards,
+  );
+  return (
+    router !== undefined &&
+    !wires.some(({ param, to }) => param === 'directory' && to.includes(node)) &&
+    ` while ${router.group}.directory does not name {me}`
+  );
+};
+
+const otherScheme: Why = ({ node, wires }) => {
+  const planner = wires.find(({ from, param }) => from === node && param === 'directory')?.to[0];
+  return (
+    planner?.kind.kind === 'shard-planner' &&
+    planner.params.scheme !== 'directory' &&
+    ` while ${planner.group}.scheme is ${String(planner.params.scheme)}`
+  );
+};
+
 const earlierTimeout: Why = ({ node: { params } }) =>
   !params.retry &&
   !params.limiter &&
@@ -193,6 +227,7 @@ const IDLE: Readonly<Partial<Record<string, readonly (readonly [params: string, 
         !linkSettings(around.node.tables).some((one) => one.connections) &&
         whileIs('connections', 0)(around),
     ],
+    ['protocol', spareStreams],
     ['deadlineAfterMs', singleAttempts],
     ['sharesTopics', nothingShared],
     ['poisonDoes', whileIs('takesFrom', '')],
@@ -215,6 +250,8 @@ const IDLE: Readonly<Partial<Record<string, readonly (readonly [params: string, 
     ['singleFlight earlyRefresh missingTtlMs forgetsMissing', amongGeneral(whileIs('database', ''))],
     ['missingTtlMs forgetsMissing', noMissingKeys],
   ],
+  'shard-router': [['directory', otherScheme]],
+  'shard-planner': [['lookupTimeMs', noLookups]],
   broker: [
     ['partitions', noConsumerGroup],
     [

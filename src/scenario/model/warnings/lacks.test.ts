@@ -163,6 +163,27 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
     [part('lb', 'balancer', { servers: 'api', loadSource: 'probes', probes: false }), apis()],
   ],
   ['gw sends nothing to db', [clients('gw'), part('gw', 'api-gateway', { routes: 'api db' }), api(), db]],
+  ['api.protocol has no effect while', [clients('api'), api({ protocol: 'grpc', data: 'db' }), db]],
+  [
+    'cdn.publishesByStrategy has no effect while cdn.tells is empty',
+    [part('cdn', 'cache-level', { next: 'db', publishesByStrategy: true }), db],
+  ],
+  [
+    'planner.lookupTimeMs has no effect while router.directory does not name planner',
+    [
+      part('router', 'shard-router', { shards: 'db' }),
+      team('db', 2, 'shard', { planner: 'planner' }),
+      part('planner', 'shard-planner', { shards: 'db', scheme: 'directory', lookupTimeMs: 5 }),
+    ],
+  ],
+  [
+    'router.directory has no effect while planner.scheme is range',
+    [
+      part('router', 'shard-router', { shards: 'db', directory: 'planner' }),
+      team('db', 2, 'shard', { planner: 'planner' }),
+      part('planner', 'shard-planner', { shards: 'db' }),
+    ],
+  ],
   ['clients.route has no effect', [clients('api', { route: 'db' }), api({ data: 'db' }), db]],
 ])('says: %s', (words, nodes) => {
   const lacks = lacksIn(systemOf(...nodes));

@@ -1,7 +1,8 @@
 /** Finds the parts of a scenario that are valid but cannot work, and says what each lacks. */
 import { parseParamTarget, type Input } from '../../../kernel/shared/input';
 import type { Model, ModelNode } from '../../../kernel/model';
-import { isRelevant, namesIn } from '../../../kernel/shared/params';
+import { isRelevant, namesIn, type ParamValues } from '../../../kernel/shared/params';
+import { NEWER } from '../../cards/newer';
 import { CAPS, describeZoneBlindness } from './caps';
 import { companionLacks } from './companions';
 import { idleDrain, idleSettings, idleTables } from './idle-settings';
@@ -122,11 +123,11 @@ function wrongWire(wire: Wire, own: readonly Wire[]): string | null {
     : null;
 }
 
-/** Parameters that differ from their default, while another parameter switches them off. */
+/** Parameters that a user has set, while another parameter switches them off. */
 function idleParams({ kind, params }: ModelNode, turned: readonly string[]): string[] {
   return Object.entries(kind.params).flatMap(([name, spec]) => {
-    const cause =
-      params[name] === spec.default ? undefined : findDisablingParam(kind.kind, params, name, spec);
+    const isPreset = params[name] === spec.default || params[name] === (NEWER as ParamValues)[name];
+    const cause = isPreset ? undefined : findDisablingParam(kind.kind, params, name, spec);
     if (cause === undefined || turned.includes(cause)) return [];
     return [`{me}.${name} has no effect while {me}.${cause} is ${String(params[cause]) || 'empty'}.`];
   });

@@ -64,7 +64,7 @@ export const NEEDS: Readonly<Partial<Record<string, Needs>>> = {
       next: { always: [when('isOrigin', false)] },
       around: {},
       peers: { kinds: ['cache-level'], always: [when('copiesToPeers', true)] },
-      tells: { kinds: ['topic', 'broker'], one: true },
+      tells: { kinds: ['topic', 'broker'], one: true, tunes: ['publishesByStrategy'] },
     },
     namedIn: CALLED,
   },
