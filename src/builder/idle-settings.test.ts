@@ -23,7 +23,7 @@ import { differs, ordealsOf } from './testing/ordeals';
 import { drawings, pick } from './testing/random';
 
 const numRuns = isLong ? 2000 : 100;
-/** A setting must matter in one of so many drawings. */
+/** A setting must matter in one of so many drawings, or in the first with larger sizes. */
 const TRIES = 6;
 
 /** A parameter of a node or group in a drawing. */
@@ -57,9 +57,10 @@ function otherValues(setting: Setting): ParamValue[] {
   if (spec.type === 'ref')
     return [
       ...(spec.isOwnGroup ? [] : ['']),
-      ...cardsOf(setting.scenario)
-        .map(({ name }) => name)
-        .filter((name) => name !== setting.name),
+      ...[
+        ...cardsOf(setting.scenario).map(({ name }) => name),
+        ...(cardOf(setting.scenario, setting.name)?.nodes.map(groupOf) ?? []),
+      ].filter((name) => name !== setting.name),
     ];
   const least = spec.atLeast ? Number(valueOf({ ...setting, param: spec.atLeast.param })) : spec.min;
   const far =
@@ -116,8 +117,8 @@ function heeded(setting: Setting): Setting[] {
     .filter((one) => unwarned(one).some((scenario) => warningsOf(kinds, scenario).length === 0));
 }
 
-/** The part with smaller sizes and times, so that a cache fills and its entries expire. No switch is turned. */
-function smaller(setting: Setting, times: number): Setting {
+/** The part with its sizes and times divided, so that a cache fills and its entries expire. No switch is turned. */
+function divided(setting: Setting, times: number): Setting {
   return Object.entries(specsOf(setting)).reduce((one, [param, spec]) => {
     const value = Number(valueOf({ ...one, param }));
     if (spec.type !== 'number' || value < 100 || /timeout/i.test(param)) return one;
@@ -154,12 +155,13 @@ function placesOf(kind: string): Omit<Setting, 'param'>[] {
   return places.sort((a, b) => a.rank - b.rank);
 }
 
-function matters(setting: Setting): boolean {
+/** Another value of the setting changes the run in one of the ordeals with these indices. */
+function matters(setting: Setting, from = 0, to = Infinity): boolean {
   const { scenario, name } = setting;
   const others = unwarned(setting).slice(0, 3);
-  return ordealsOf(scenario, name).some((ordeal) =>
-    others.some((other) => differs([scenario, ordeal], [other, ordeal])),
-  );
+  return ordealsOf(scenario, name)
+    .slice(from, to)
+    .some((ordeal) => others.some((other) => differs([scenario, ordeal], [other, ordeal])));
 }
 
 /** The action changes a figure, early or late in an ordeal, once the settings offer it. */
@@ -191,23 +193,39 @@ function isRefused(place: Omit<Setting, 'param'>, action: string): boolean {
   return Boolean(sim.kindOf(node).actions?.[action].refuse?.(node.state, node.params));
 }
 
-/** `warned`: no other setting ends the warning. It asks for a part that these drawings do not have. */
-function verdictOn(
+/**
+ * The drawings in which to try a setting, with smaller or larger sizes in some. `warned` stands for one in which no
+ * other setting ends the warning: it asks for a part that the drawing does not have.
+ */
+function* triesOf(
   places: ReturnType<typeof placesOf>,
   param: string,
-): 'matters' | 'warned' | 'does nothing' {
-  let [tried, isWarned] = [0, false];
+): Generator<Setting | 'warned', undefined> {
+  const tried: Setting[] = [];
   for (const place of places) {
     const on = switchedOn({ ...place, param });
     const free = heeded(on);
-    isWarned ||= free.length === 0 && variants(on).length > 0;
+    if (free.length === 0 && variants(on).length > 0) yield 'warned';
     if (free.length === 0) continue;
-    const setting = pick(free, tried);
-    const one = tried % 2 === 0 ? smaller(setting, 30) : setting;
-    if (matters(one)) return 'matters';
-    if (++tried === TRIES) break;
+    const setting = pick(free, tried.length);
+    yield tried.length % 2 === 0 ? divided(setting, 30) : setting;
+    if (tried.push(setting) === TRIES) break;
   }
-  return isWarned ? 'warned' : 'does nothing';
+  if (tried.length > 0) yield divided(tried[0], 1 / 30);
+}
+
+/** Most settings matter in the first drawing. Most others only need another drawing, and show that in its first ordeals. */
+function mattersOrWarns(places: ReturnType<typeof placesOf>, param: string): boolean {
+  const tries = triesOf(places, param);
+  const first = tries.next().value;
+  if (first === 'warned' || (first && matters(first))) return true;
+  const rest = [...tries];
+  const settings = rest.filter((one) => one !== 'warned');
+  return (
+    rest.includes('warned') ||
+    settings.some((one) => matters(one, 0, 2)) ||
+    settings.some((one) => matters(one, 2))
+  );
 }
 
 describe.each([...new Set(PALETTE.map(({ kind }) => kind))])('a %s', { timeout: 600_000 }, (kind) => {
@@ -223,12 +241,12 @@ describe.each([...new Set(PALETTE.map(({ kind }) => kind))])('a %s', { timeout: 
       expect(places.length).toBeGreaterThan(0);
       // Placement matters only for a store with several nodes in a zone.
       const own = param === 'zoneAware' ? [{ scenario: spreadStore(6), name: 'store', rank: 0 }] : places;
-      expect(verdictOn(own, param)).not.toBe('does nothing');
+      expect(mattersOrWarns(own, param), 'it does nothing, and no warning says so').toBe(true);
     },
   );
 
   it.each(isLong ? Object.keys(actions) : [])('changes a run with the action %s, or refuses it', (action) => {
-    expect(placesOf(kind).some((place) => works(place, action) || isRefused(place, action))).toBe(true);
+    expect(placesOf(kind).some((place) => isRefused(place, action) || works(place, action))).toBe(true);
   });
 });
 

@@ -43,6 +43,11 @@ export function ordealsOf(scenario: Scenario, name: string): Ordeal[] {
     Object.keys(kinds.kind(node.kind)?.actions ?? {}).map((action) => `1s do ${node.id} ${action}`),
   );
   const queues = scenario.nodes.filter(({ kind }) => kind === 'queue');
+  // Without a queue, a slow node rejects requests.
+  const full = next.filter(({ members }) =>
+    ['workers', 'queueCapacity'].every((param) => param in specOf(kinds, members[0]).params),
+  );
+  const scalable = card.count > 1 && kinds.kind(card.members[0].kind)?.scaling ? [card.members[0]] : [];
   return [
     [14, ...on(next, '1s..3s kill #'), ...on(next, '5s..9s pause #')],
     [12, ...on(sources, '1s..3s spike # 8'), ...on([card, ...behind], '1s..4s slow # 50')],
@@ -57,6 +62,13 @@ export function ordealsOf(scenario: Scenario, name: string): Ordeal[] {
     [12, ...writes, ...on([card], '1s..5s crash #', 0, 1), ...on([card], '7s..10s isolate #', 1)],
     [14, ...on(next, '1s..5s crash #', 0, 1), ...on(next, '8s..11s kill #', 0, 1)],
     ...[100, 150, 200, 300].map((ms): Ordeal => [1, ...on(next, `0s..${ms}ms kill #`)]),
+    [
+      2,
+      ...on(full, '0s set #.queueCapacity 0'),
+      ...on(full, '0s set #.workers 1'),
+      ...on(full, '0s slow # 10'),
+    ],
+    ...scalable.map(({ id }): Ordeal => [12, `0s remove ${id}`, `10s add ${id}`]),
     [18, ...on(next, '11s kill #')],
     [8, ...writes, `2s..6s crash ${own[own.length - 1]}`],
     [25, ...on(sources, '0s..6s spike # 4'), ...on(sources, '6s spike # 0.2'), ...on(behind, '0s slow # 5')],
