@@ -153,6 +153,13 @@ it('reaches every kind of fact', () => {
 /** The variant, its inputs, the moment, what the text must say, and what it must not. */
 const TEXTS: [string, string, number, RegExp, RegExp][] = [
   [
+    'work-queue/at-most-once',
+    '10s..20s cut c2<->queue',
+    26,
+    /jobs were lost.* Requests succeed/,
+    /recovered/,
+  ],
+  [
     'scaling/horizontal-stateless',
     '11.6s..17s spike clients 10x; 16s crash s4',
     19.5,

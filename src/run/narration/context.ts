@@ -183,9 +183,9 @@ export class NarrationContext {
     return place?.type === 'counter' ? this.total([place.index], this.action.input.atUs) : 0;
   }
 
-  /** The sum of some gauges just before the action. */
-  gaugesBeforeAction(gauges: readonly number[]): number {
-    const toUs = Math.max(0, this.actionUs - MARGIN_US);
+  /** The sum of some gauges just before an input or its end. */
+  gaugesBefore(gauges: readonly number[], us: number): number {
+    const toUs = Math.max(0, us - MARGIN_US);
     const read = (index: number): number =>
       gaugeMean(this.world.metrics, index, Math.max(0, toUs - MARGIN_US), toUs, this.nowUs) || 0;
     return gauges.reduce((sum, index) => sum + read(index), 0);

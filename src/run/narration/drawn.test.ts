@@ -1,6 +1,6 @@
 /** The line in systems that no lab has. */
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { draw } from '../../builder/testing/draw';
+import { draw, tuned } from '../../builder/testing/draw';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import { inputsOf } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/model/build';
@@ -89,6 +89,32 @@ it('does not blame a fault for the rare failures that the system has anyway', ()
   );
 });
 
+describe('beside slower clients', () => {
+  const system = systemOf(
+    part('fast', 'traffic-source', { to: 'api', ratePerSec: 100 }),
+    part('slow', 'traffic-source', { to: 'reports', ratePerSec: 40 }),
+    part('api', 'service', { workers: 100, serviceTimeMs: 5 }),
+    part('reports', 'service', { workers: 100, serviceTimeMs: 300 }),
+  );
+
+  it.each(['crash', 'kill', 'pause'])('%s of the fast ones is not told as a slowdown', (fault) => {
+    expect(lineOf(system, `${fault} fast`, 16)).not.toMatch(/latency|reports/);
+  });
+});
+
+it('counts the retries of isolated clients in the total', () => {
+  const retrying = { to: 'api', ratePerSec: 1, arrivals: 'even', timeoutMs: 300, retry: true };
+  const system = systemOf(
+    part('near', 'traffic-source', retrying),
+    part('far', 'traffic-source', retrying),
+    part('api', 'service'),
+  );
+  const { session, count } = runSystem(system, 16, ['10s isolate far', '10s cut near<->api']);
+  const [near, far] = ['near', 'far'].map((id) => count(`${id}.retries`, 10));
+  expect(Math.min(near, far)).toBeGreaterThan(0);
+  expect(textOf(narrate(session)?.parts ?? [])).toContain(` ${near + far} retries were sent`);
+});
+
 /** The requests a second that a part has got in the five seconds before a time, by its own counters. */
 function rateAt(system: Scenario, faults: string[], ids: string[], sec: number): number {
   const run = runSystem(system, sec, faults);
@@ -129,6 +155,14 @@ describe('an outage that outlasts its fault', () => {
     expect(text).toMatch(
       /retry storm .* No request succeeds: 100 requests are in flight, the oldest for \d+ s/,
     );
+  });
+
+  it('names the retries rather than the primary that has returned', () => {
+    const system = tuned(draw('clients service*1 replica clients>api api>db'), {
+      'clients.retry': true,
+      'api.queueCapacity': 500,
+    });
+    expect(lineOf(system, 'pause db-replicas', 20, '..15s')).toMatch(/A retry storm keeps the load high/);
   });
 
   it('names no retries where there are none', () => {

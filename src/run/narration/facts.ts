@@ -61,7 +61,8 @@ export type RequestFact = { requests: Requests } & (
   | { kind: 'idle'; isTrafficOff: boolean }
   | { kind: 'fallbacks'; total: Total; isNew: boolean }
   | { kind: 'latency'; key: 'p50Ms' | 'p99Ms'; isNew: boolean }
-  | { kind: 'throughput'; isNew: boolean }
+  /** `lacksClients`: some have stopped, and the others are as fast as they were. */
+  | { kind: 'throughput'; isNew: boolean; lacksClients: boolean }
 );
 
 /** The value of a gauge, or the growth of counters. Its `shares` say where it is, if cards show that. */
@@ -127,6 +128,8 @@ type FactData =
       told?: Violation;
       losses: readonly Amount[];
       isNew: boolean;
+      /** Some of it came after the start of the action, which may have ended since. */
+      isOwn: boolean;
     }
   /** `others`: the other gauges that are unusually high. */
   | { kind: 'harm' | 'pastHarm'; amount: Amount; others?: readonly Amount[]; succeeds?: boolean }
@@ -148,6 +151,7 @@ type FactData =
       perSec: number;
       usual: number;
       isEarly: boolean;
+      outlastsFaults: boolean;
     }
   | { kind: 'unreached'; caller: string; callee: string; leads: string | null }
   | { kind: 'userEntry'; says: string; label: string; isPending: boolean }

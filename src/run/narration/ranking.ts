@@ -131,8 +131,9 @@ function repeats({ kind, metrics = [] }: Fact, told: Fact): boolean {
   return metrics.some((metric) => told.metrics?.includes(metric));
 }
 
-/** Whether another fact says more about all the nodes of a plain cause. */
+/** Whether another fact says more: about all the nodes of a plain cause, or about why harm outlasts the faults. */
 function isCovered(fact: Fact, other: Fact): boolean {
+  if (LEADERSHIP.includes(fact.kind)) return other.kind === 'retryStorm' && other.outlastsFaults;
   if (fact.kind !== 'plainCause') return false;
   const ownWords = fact.cause.reason === 'openBreaker' ? ['transition'] : ['explanation', 'downtime'];
   return ownWords.includes(other.kind) && (fact.nodes ?? []).every((id) => other.nodes?.includes(id));
@@ -152,9 +153,10 @@ export function chooseFacts(measured: readonly Fact[]): Fact[] {
   return chosen.slice(0, MAX_FACTS);
 }
 
-/** Whether all that it tells happened before the action. */
+/** Whether all that it tells happened before the action. What a fault has lost stays its effect after its end. */
 function isOlder(fact: Fact): boolean {
-  return ['loss', 'outOfMemory', 'transition'].includes(fact.kind) && 'isNew' in fact && !fact.isNew;
+  if (fact.kind === 'loss') return !fact.isNew && !fact.isOwn;
+  return ['outOfMemory', 'transition'].includes(fact.kind) && 'isNew' in fact && !fact.isNew;
 }
 
 /**

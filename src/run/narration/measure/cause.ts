@@ -61,7 +61,7 @@ function affectedBy({ action, startUs }: NarrationContext, fact: RequestFact): A
   const isUnharmed =
     (fact.kind === 'idle' && !errors) ||
     (fact.kind === 'errorsStopped' && errors?.own === 0) ||
-    (fact.kind === 'throughput' && !(now.p50Ms > slowMs));
+    (fact.kind === 'throughput' && (fact.lacksClients || !(now.p50Ms > slowMs)));
   const kind = fact.kind === 'errors' && fact.mostHang ? 'pending' : fact.kind;
   const outcome = isUnharmed ? undefined : OUTCOMES[kind];
   return outcome

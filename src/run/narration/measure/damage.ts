@@ -20,7 +20,7 @@ export function measureDamage(context: NarrationContext): Fact | null {
       title: '',
       isFinding: true,
     };
-    return { kind: 'violation', violations: [told], told, losses: [], isNew: true };
+    return { kind: 'violation', violations: [told], told, losses: [], isNew: true, isOwn: true };
   }
   const violations = violationsOf(context).filter(({ atUs }) => atUs >= startUs);
   const losses = measureLosses(context);
@@ -32,7 +32,10 @@ export function measureDamage(context: NarrationContext): Fact | null {
     ...(told?.metric === undefined ? [] : [told.metric]),
   ];
   const isNew = (told?.atUs ?? -1) >= actionUs || losses.some((loss) => loss.isNew);
-  return { kind: news ? 'violation' : 'loss', violations, told, losses, metrics, isNew };
+  const isOwn =
+    !context.followsRejection &&
+    (violations.some(({ atUs }) => atUs >= context.action.input.atUs) || losses.some(({ own }) => own > 0));
+  return { kind: news ? 'violation' : 'loss', violations, told, losses, metrics, isNew, isOwn };
 }
 
 /** Whether an invariant was violated, or something was lost, at any time of the run. */

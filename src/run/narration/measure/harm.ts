@@ -63,7 +63,8 @@ function amountOf(context: NarrationContext, sources: readonly Source[], usual: 
   const gauges = indicesOf(sources, true);
   const level = Math.round(sum(gauges.map((index) => context.world.metrics.gauges[index] || 0)));
   const total = context.totalOf(indicesOf(sources, false));
-  const sinceAction = total.sinceAction + level - Math.round(context.gaugesBeforeAction(gauges));
+  const riseSince = (us: number): number => level - Math.round(context.gaugesBefore(gauges, us));
+  const sinceAction = total.sinceAction + riseSince(context.actionUs);
   return {
     harm: sources[0].harm,
     sources: sources.map(({ name }) => name),
@@ -71,7 +72,7 @@ function amountOf(context: NarrationContext, sources: readonly Source[], usual: 
     count: total.count + level,
     inAll: total.inAll + level,
     sinceAction,
-    own: total.own + level,
+    own: total.own + riseSince(context.action.input.atUs),
     usual,
     isNew: sinceAction > 0,
     shares: [],
@@ -137,15 +138,21 @@ function measureCount(context: NarrationContext, sources: readonly Source[]): Fa
   };
 }
 
+/** An isolated node has no reliable view of the system, so it proves no harm. A total includes its count all the same. */
+function measureSources(context: NarrationContext, sources: readonly Source[]): Fact | null {
+  const measure = sources[0].isGauge ? measureLevel : measureCount;
+  const isolated = context.isolatedIds();
+  const reliable = sources.filter(({ harm, owner }) => harm.isShared ?? !isolated.includes(owner?.id ?? ''));
+  const fact = reliable.length > 0 ? measure(context, reliable) : null;
+  return fact && reliable.length < sources.length ? measure(context, sources) : fact;
+}
+
 /** The harm that exceeds its baseline most: one that goes on, or else a past one. Null when there is none. */
 export function measureHarm(context: NarrationContext): Extract<Fact, { amount: Amount }> | null {
-  // An isolated node has no reliable view of the system.
-  const isolated = context.isolatedIds();
-  const measured = groupSources(context, context.nodes, ({ harm, owner, isGauge }) => {
-    if (harm.stays || (!harm.isShared && isolated.includes(owner?.id ?? ''))) return null;
-    return `${harm.metric} ${harm.many} ${isGauge && !harm.isShared ? owner?.id : ''}`;
-  }).flatMap((sources) => {
-    const fact = (sources[0].isGauge ? measureLevel : measureCount)(context, sources);
+  const measured = groupSources(context, context.nodes, ({ harm, owner, isGauge }) =>
+    harm.stays ? null : `${harm.metric} ${harm.many} ${isGauge && !harm.isShared ? owner?.id : ''}`,
+  ).flatMap((sources) => {
+    const fact = measureSources(context, sources);
     return fact && 'amount' in fact ? { fact, kind: sources[0].owner?.kind } : [];
   });
   // A kind declares its worst harm first. The square root makes metrics of different sizes comparable.

@@ -239,21 +239,23 @@ function findFallbacks(clients: Clients): RequestFact | null {
   return { kind: 'fallbacks', requests, total, isNew };
 }
 
+/** Beside a fault that adds latency, a small or short rise is no noise. */
+function addsLatency({ action }: NarrationContext): boolean {
+  const open = [...(action.healedUs === null ? [action.input] : []), ...action.alsoOpen];
+  return open.some((one) => ['slow', 'latency'].includes(one.action));
+}
+
 function isSlower(
-  { action }: NarrationContext,
+  context: NarrationContext,
   signals: Signals,
   baseline: Signals,
   key: 'p50Ms' | 'p99Ms',
 ): boolean {
-  const isHealed = action.healedUs !== null;
-  // Beside a fault that adds latency, a smaller rise is no noise.
-  const isExpected = [...(isHealed ? [] : [action.input]), ...action.alsoOpen].some((one) =>
-    ['slow', 'latency'].includes(one.action),
-  );
+  const isHealed = context.action.healedUs !== null;
   // A median can jump between cache hits and misses at random, which must not look like a failed recovery.
   const limit =
     key === 'p99Ms'
-      ? (isExpected ? 1.4 : 2) * baseline.p99Ms
+      ? (addsLatency(context) ? 1.4 : 2) * baseline.p99Ms
       : Math.max(1.5 * baseline.p50Ms, isHealed ? baseline.p99Ms : 0);
   return signals[key] > Math.max(limit, baseline[key] + 20);
 }
@@ -263,6 +265,24 @@ function isMedianJumping({ context, scope, requests: { now, baseline } }: Client
   return secondsBetween(context, scope, now.fromUs, now.toUs).some(
     ({ p50Ms }) => p50Ms <= 1.2 * baseline.p50Ms,
   );
+}
+
+/** The p99 of a few dozen requests is the slowest of them, so one outlier raises it for a whole period of seconds. */
+function isOneOutlier({ context, scope, requests: { now, baseline } }: Clients): boolean {
+  if (context.action.healedUs !== null || addsLatency(context)) return false;
+  const seconds = secondsBetween(context, scope, now.fromUs, now.toUs);
+  return seconds.length > 1 && seconds.filter((one) => isSlower(context, one, baseline, 'p99Ms')).length < 2;
+}
+
+/** Whether some clients have stopped, and the others are as fast as they were. That alone can raise a percentile. */
+function onlyLacksClients({ context, sources, requests: { now } }: Clients, key: 'p50Ms' | 'p99Ms'): boolean {
+  const running = sources.nodes.map((index) => context.world.nodes[index]).filter(isRunning);
+  if (running.length === sources.nodes.length) return false;
+  const victims = running.map(({ id }) => id);
+  const [[theirs], [usual]] = [now, context.baseline].map((span) =>
+    signalsIn(context.session, { victims }, [span]),
+  );
+  return !isSlower(context, theirs, usual, key);
 }
 
 /** A higher latency; or a lower throughput, which is all that closed-loop clients may see. */
@@ -275,14 +295,20 @@ function findSlowdown(clients: Clients): RequestFact | null {
     now.toUs > context.startUs && isSo(now) && (isHealed || isSo(previous));
   for (const key of ['p99Ms', 'p50Ms'] as const) {
     const isHigh = (signals: Signals): boolean => isSlower(context, signals, baseline, key);
-    if (shows(isHigh) && !(key === 'p50Ms' && isMedianJumping(clients)))
+    const isChance = key === 'p50Ms' ? isMedianJumping : isOneOutlier;
+    if (shows(isHigh) && !isChance(clients) && !onlyLacksClients(clients, key))
       return { kind: 'latency', requests, key, isNew: isNewIn(clients, isHigh) };
   }
   const usual = baseline.throughput;
   const isLow = ({ throughput }: Signals): boolean =>
     throughput < Math.min(0.7 * usual, usual - 3 * Math.sqrt(usual));
   return usual >= MIN_STEADY_RATE && shows(isLow)
-    ? { kind: 'throughput', requests, isNew: isNewIn(clients, isLow) }
+    ? {
+        kind: 'throughput',
+        requests,
+        isNew: isNewIn(clients, isLow),
+        lacksClients: onlyLacksClients(clients, 'p50Ms'),
+      }
     : null;
 }
 

@@ -49,5 +49,6 @@ export function measureRetryStorm(context: NarrationContext): Fact | null {
   if (!most || (!most.isGroup && !context.visibility.isDrawn(most.receiver))) return null;
   const { receiver, isGroup, now: perSec, usual } = most;
   const isEarly = context.nowUs - (context.action.healedUs ?? context.startUs) < CATCH_UP_US;
-  return { kind: 'retryStorm', receiver, isGroup, perSec, usual, isEarly };
+  const outlastsFaults = !isEarly && context.action.healedUs !== null && context.action.alsoOpen.length === 0;
+  return { kind: 'retryStorm', receiver, isGroup, perSec, usual, isEarly, outlastsFaults };
 }
