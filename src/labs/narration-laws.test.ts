@@ -6,8 +6,10 @@ import { everyNth, isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/shared/time';
 import { signalSourcesOf } from '../run/metrics/scope';
 import { signalsNow, type Signals } from '../run/metrics/signals';
-import { narrate } from '../run/narration/index';
+import type { Fact } from '../run/narration/facts';
+import { narrate, narrateWithFacts } from '../run/narration/index';
 import type { Narration } from '../run/narration/narration';
+import { isCause } from '../run/narration/ranking';
 import { textOf } from '../run/shared/narration-parts';
 import { countWords } from '../run/shared/quantities';
 import { chartedErrors } from '../run/narration/testing/figures';
@@ -106,6 +108,15 @@ function omissions(session: Session, { parts, aboutInput }: Narration, scope: Si
   return problems.flatMap(([isSo, problem]) => (isSo ? [problem] : []));
 }
 
+/** The words for the size of a backlog or of another harm, if a fact is about one. */
+function harmCountOf(fact: Fact): string[] {
+  const inner = fact.kind === 'unfinished' ? fact.remainder : fact;
+  const size = 'amount' in inner ? inner.amount : inner.kind === 'backlog' ? inner : null;
+  return size && size.count > 0
+    ? [countWords(size.count, size.harm.one, size.harm.many).split(' ', 2).join(' ')]
+    : [];
+}
+
 beforeAll(loadAllParts, 120_000);
 
 it.each(everyNth(testedLabs, 4).map(({ id }) => id))(
@@ -143,12 +154,17 @@ it.each(everyNth(testedLabs, 4, 1).map(({ id }) => id))(
     const session = sessionOf(lab, { knobs, inputs: [`2s..5s spike ${model.nodes[client ?? 0].id} 10x`] });
     for (const sec of [5, 5.5, 6.5, 8.5]) {
       session.advance(sec * US_PER_S);
-      const narration = narrate(session, { scope, step: null }) ?? expect.fail('There is no narration.');
+      const { narration, facts } =
+        narrateWithFacts(session, { scope, step: null }) ?? expect.fail('There is no narration.');
       const text = textOf(narration.parts);
       const errors = chartedErrors(session, scope.victims, 2 * US_PER_S);
       expect(text).toMatch(/^The spike [^.]* has ended\. ./);
-      if (errors > 0) expect(text).toContain(countWords(errors, 'request'));
-      else if (narration.tone !== 'bad') expect(text).toMatch(/request|req\/s|latency|jobs are still queued/);
+      // Only a cause may take the place of the count, in a text that is too long for both.
+      const isUncounted = facts.some(isCause) && /\. Requests (from [^.]* )?have been \w+/.test(text);
+      const tellsHarm = facts.flatMap(harmCountOf).some((words) => text.includes(words));
+      if (errors > 0 && !isUncounted) expect(text).toContain(countWords(errors, 'request'));
+      if (errors === 0 && narration.tone !== 'bad' && !tellsHarm)
+        expect(text).toMatch(/request|req\/s|latency/);
       expect(falsehoodsOf(session, narration, scope), text).toEqual([]);
     }
   },
