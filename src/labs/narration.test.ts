@@ -5,14 +5,18 @@ import { cohortsBetween } from '../kernel/metrics/request-cohorts';
 import { US_PER_S } from '../kernel/shared/time';
 import { createLog } from '../run/shared/log';
 import { meanOf } from '../run/metrics/metrics-of';
+import { signalsIn, signalsNow } from '../run/metrics/signals';
 import type { Session } from '../run/session';
+import { isRunning } from '../run/narration/context';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/shared/narration-parts';
 import type { Narration } from '../run/narration/narration';
 import { breaksOf, firstBreak } from '../scenario/lab/first-break';
+import { PLAIN_GRID } from '../scenario/lab/signals';
 import { loadAllParts } from '../scenario/model/parts';
 import type { Lab } from '../scenario/lab/types';
 import { explainWhy } from '../run/trace/why';
+import { isCut, linksBetween } from '../run/why/reach';
 import { formatInput } from '../scenario/text/words';
 import { loadLab } from './index';
 import { testedLabs } from './testing/open-lab';
@@ -80,18 +84,31 @@ function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, u
   );
 }
 
+/** A sentence that says of a node that it has not changed. */
+const UNCHANGED = /has not noticed yet|on with the cached list|still lists as ready|counts as healthy/;
+
 /** Nodes that a line names although they stand exactly as in the run without the action. */
 function untouched(
   session: Session,
   { parts, aboutInput }: Narration,
   baseline: Map<string, unknown>,
 ): string[] {
-  // These sentences say that a node has not changed.
-  if (/has not noticed yet|on with the cached list/.test(textOf(parts))) return [];
+  const { model, world } = session.sim;
   const hit = session.branch.inputs.find(({ id }) => id === aboutInput)?.target.split(/<?->/) ?? [];
-  const named = parts.flatMap(({ link }) =>
-    link && 'node' in link && !hit.includes(link.node) ? [link.node] : [],
+  const targets = world.nodes.filter(({ id }) => hit.includes(id));
+  const severed = world.nodes.filter((one) =>
+    targets.some((target) =>
+      isRunning(target) ? isCut(model, world, target, one) : linksBetween(model, target, one).length > 0,
+    ),
   );
+  const sentences = textOf(parts).split('. ');
+  const named = parts.flatMap(({ link }, i) => {
+    if (!link || !('node' in link) || hit.includes(link.node)) return [];
+    const sentence = sentences[textOf(parts.slice(0, i)).split('. ').length - 1];
+    // What a node cannot do without the fault's target is true before it has tried.
+    const isUnable = sentence.includes(' cannot ') && severed.some(({ id }) => id === link.node);
+    return isUnable || UNCHANGED.test(sentence) ? [] : [link.node];
+  });
   const states = statesOf(session);
   return named.filter((id) => isDeepStrictEqual(states.get(id), baseline.get(id)));
 }
@@ -152,6 +169,15 @@ describe.each(labIds)('%s', { timeout: isLong ? 600_000 : 60_000 }, (id) => {
       }
     },
   );
+});
+
+it('blames no fault for one slow request that the run without it has too', async () => {
+  const { session } = await livedIn('two-phase-commit');
+  breakIt(session, 'cut flight<->hotel');
+  const { parts } = lineAt(session, 3);
+  const [before] = signalsIn(session, {}, [{ fromUs: 2 * US_PER_S, toUs: AT_SEC * US_PER_S }]);
+  expect(signalsNow(session, {}, PLAIN_GRID).p99Ms).toBeGreaterThan(2 * before.p99Ms);
+  expect(textOf(parts)).not.toContain('latency');
 });
 
 /** What took part in a broken invariant, and what each part of it led back to. */
