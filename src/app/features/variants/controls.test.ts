@@ -183,14 +183,7 @@ async function checkControls(lab: OpenLab, variant: Variant): Promise<void> {
 describe.each(labs.filter(({ id }) => isInSample(id, ['saga', 'sync-vs-async'])))(
   'the controls of $id',
   (one) => {
-    it('act on each variant at its address @long', async () => {
-      const lab = await openLab(one);
-      for (const variant of one.variants) {
-        await lab.open(variant);
-        await checkControls(lab, variant);
-      }
-    }, 300_000);
-
+    // `widgets/variants.test.ts` shows that a variant's address has the same settings and diagram.
     it('act on each variant after the palette has switched to it, and the nodes left behind are down', async () => {
       const lab = await openLab(one);
       const { page, app, commands, inputs, runCommand, runFor } = lab;
