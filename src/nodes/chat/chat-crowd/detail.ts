@@ -44,17 +44,14 @@ function screen({ node, members, world, nowUs }: Watched): Screen | null {
       : { text: 'No connection', small: `to ${client.gateway}` };
   const hasFailed = next?.isAgain ?? client.isRejected;
   if (hasFailed) items.push({ form: 'row', ...failure, state: 'harm' });
-  items.push(
-    next
-      ? {
-          form: 'value',
-          small: next.isAgain ? 'Retries in' : 'Tries to connect in',
-          text: seconds(next.atUs - nowUs),
-          isLarge: true,
-          state: 'waits',
-        }
-      : { form: 'row', text: 'Connecting…', state: 'waits' },
-  );
+  // An attempt keeps the form of the wait before it, or the rows above would jump at every retry.
+  items.push({
+    form: 'value',
+    small: hasFailed ? 'Retries' : 'Tries to connect',
+    text: next ? `in ${seconds(next.atUs - nowUs)}` : 'now',
+    isLarge: true,
+    state: 'waits',
+  });
   const verdict: Screen['verdict'] =
     hasFailed || !canReach
       ? { text: 'You cannot connect.', stress: 'hurts' }

@@ -53,6 +53,7 @@ function stateAtStart({ params }: GatewayContext, durable: GatewayState['durable
     flights: new Map(),
     budget: createBudget(retriesOf(params)),
     lately: [],
+    mainFailure: null,
     statuses: new Map(),
   };
 }

@@ -22,6 +22,13 @@ export function refuse(ctx: GatewayContext, state: GatewayState, exchange: Excha
   respond(ctx, state, exchange, refusalOf(told, headers), cause);
 }
 
+function recordEnding(state: GatewayState, ending: Ending): void {
+  if (state.lately.push(ending) > ENDINGS_KEPT) state.lately.shift();
+  if (ending === 'served' || ending === state.mainFailure) return;
+  const countOf = (one: Ending | null): number => state.lately.filter((other) => other === one).length;
+  if (countOf(ending) > 2 * countOf(state.mainFailure)) state.mainFailure = ending;
+}
+
 export function respond(
   ctx: GatewayContext,
   state: GatewayState,
@@ -30,7 +37,7 @@ export function respond(
   ending: Ending = response.status < 500 ? 'served' : 'serviceError',
 ): void {
   ctx.count(ending);
-  if (state.lately.push(ending) > ENDINGS_KEPT) state.lately.shift();
+  recordEnding(state, ending);
   const route = isLogin(ctx.params, request) ? LOGIN : service;
   const counts = state.statuses.get(route) ?? new Map<number, number>();
   state.statuses.set(route, counts.set(response.status, (counts.get(response.status) ?? 0) + 1));

@@ -79,6 +79,8 @@ export type GatewayState = {
   budget: RetryBudget;
   /** The newest endings, for its card. */
   lately: Ending[];
+  /** The failure that the card names. Another replaces it only when over twice as common, or the two would take turns. */
+  mainFailure: Ending | null;
   /** The number of responses by route, then by status. */
   statuses: Map<string, Map<number, number>>;
 };

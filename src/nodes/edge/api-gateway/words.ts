@@ -99,10 +99,13 @@ function commonest<T>(things: readonly T[], count: (thing: T) => number): T | un
 const MANY_RECORDS = 25;
 const SLOTS_DRAWN = 12;
 
-function chipOf({ lately, without, durable }: GatewayState, params: GatewayParams): NodeSummary['chip'] {
+function chipOf(
+  { lately, mainFailure, without, durable }: GatewayState,
+  params: GatewayParams,
+): NodeSummary['chip'] {
   if (without !== '') return { text: without, tone: without === 'fails open' ? 'bad' : 'warn' };
-  const troubles = [...new Set(lately)].filter((one) => one !== 'served');
-  const worst = commonest(troubles, (one) => lately.filter((other) => other === one).length);
+  const failures = lately.filter((one) => one !== 'served');
+  const worst = failures.find((one) => one === mainFailure) ?? failures.at(-1);
   if (worst === 'serviceError') return { text: '500 · upstream', tone: 'bad' };
   if (worst !== undefined) return { text: `${statusOf(worst, params)} · ${WORDS[worst][0]}`, tone: 'bad' };
   if (durable.records.length < MANY_RECORDS) return { text: 'checks requests', tone: 'muted' };
