@@ -22,7 +22,7 @@ import { FLAT_CARD } from './sizes';
 import { findSlots, type Slots } from './slots';
 import { placeStacks } from './stacks';
 import { stepsFor, type LayoutStep } from './steps';
-import type { Card, Frame, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
+import type { Frame, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 /** The overflow in pixels that is tolerated as rounding error. */
 const FIT_TOLERANCE = 0.5;
@@ -39,11 +39,6 @@ const EMPTY_DIAGRAM: Omit<Diagram, 'ways'> = {
   pans: false,
 };
 
-/** An expanded card with room for its widgets neither under its name nor beside it. It collapses where it is. */
-function isTooSmall({ level, width, height }: Card): boolean {
-  return level === 'opened' && height < FLAT_CARD.height && width < FLAT_CARD.width;
-}
-
 /** @param expandedGroups the collapsible groups that currently show their members */
 export function placeDiagram(
   nodes: readonly DiagramNode[],
@@ -53,11 +48,8 @@ export function placeDiagram(
   expandedGroups: readonly string[] = [],
 ): Diagram {
   const collapsedGroups = folded.filter((group) => !expandedGroups.includes(group));
-  if (nodes.some(({ opened, present }) => opened && present)) {
-    const diagram = placeOpened(nodes, links, room, collapsedGroups);
-    const cards = diagram.cards.map((card): Card => (isTooSmall(card) ? { ...card, level: 'line' } : card));
-    return { ...diagram, cards };
-  }
+  if (nodes.some(({ opened, present }) => opened && present))
+    return placeOpened(nodes, links, room, collapsedGroups);
   return placeFolded(nodes, links, collapsedGroups, (remaining, ends) => {
     const present = remaining.filter((node) => node.present);
     return placeStacks(stacks, present, ends, room) ?? placeLanes(remaining, ends, room, expandedGroups);
@@ -149,9 +141,16 @@ function placeWithOptional(
   if (!room.isPhone) {
     const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
     const allExpanded = placeOpened(all, links, room, folded);
-    const tooSmall = allExpanded.cards.filter(isTooSmall);
+    const tooSmall = allExpanded.cards.filter(
+      ({ level, width, height }) =>
+        level === 'opened' && height < FLAT_CARD.height && width < FLAT_CARD.width,
+    );
     // The members of a large group collapse where they are, so that the rest of the diagram stays as it was.
-    if (!allExpanded.pans && (tooSmall.length === 0 || tooSmall.length >= LARGE_GROUP)) return allExpanded;
+    if (!allExpanded.pans && (tooSmall.length === 0 || tooSmall.length >= LARGE_GROUP))
+      return {
+        ...allExpanded,
+        cards: allExpanded.cards.map((card) => (tooSmall.includes(card) ? { ...card, level: 'line' } : card)),
+      };
     // If even that overflows, the group closes before the other cards do.
     const spare = nodes.filter(({ opened, present }) => present && opened?.isSpare);
     const large = spare.find(

@@ -186,7 +186,8 @@ export function drawDetail(input: CardInput): Mark[] {
   const [head, belowHeader] = drawHeader(headerOf(input), input);
   const [stripMarks, room] = withStrip(strip, belowHeader);
   const allWidgets = widgetsOf(details);
-  const drawn = boxesFor(widgets, room).flatMap(({ x, y, ...size }, i) => {
+  // In a card that its header fills, widgets would cover the name.
+  const drawn = (room.height > 0 ? boxesFor(widgets, room) : []).flatMap(({ x, y, ...size }, i) => {
     const data = widgets[i];
     if (!data) return [];
     const context = {
