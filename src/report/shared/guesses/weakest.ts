@@ -63,6 +63,9 @@ function worstComponents(failures: readonly Failure[]): string[] {
 export const weakestComponents = ({ load, failures }: Report): string[] =>
   lagsAtBaseline(load) ? load.full.slice(0, 1) : worstComponents(failures);
 
+/** In a system that is overloaded without a fault, one seed says nothing about the next. */
+const isErratic = (row: Row): boolean => isOverloadedAtBaseline(row.runs[0].baseline);
+
 const worstOf = (rows: readonly Row[]): string[] => worstComponents(rows.map(summarizeFailure));
 
 export class WeakestComponentSearch {
@@ -115,9 +118,8 @@ export class WeakestComponentSearch {
     // A killed component rejects at once and blocks no workers, so its impact seldom spreads unless a crash's does.
     const likely = all.filter(({ fault, originalRow: old }) => fault.action !== 'kill' || old?.spreads);
     const first = await this.runWhile(likely, isWide, 1);
-    // In a system that is overloaded without a fault, one seed says nothing about the next.
     const isClear = (row: Row): boolean =>
-      !isOverloadedAtBaseline(row.runs[0].baseline) &&
+      !isErratic(row) &&
       (summarizeFailure(row).spreads?.harmed[0] ?? 0) >= CLEAR_COLLATERAL_IMPACT &&
       row.originalRow !== undefined &&
       spreadsWidely(row.originalRow);
@@ -183,7 +185,10 @@ export class WeakestComponentSearch {
         const upperBound =
           NOISE.factor * (failure.harmed[1] + dataImpactOf(failure)) + NOISE.share + high - low;
         const mayHaveImpact =
-          hasEffect(failure) || row.originalRow?.harms !== false || row.runs.some(({ added }) => added > 0);
+          hasEffect(failure) ||
+          row.originalRow?.harms !== false ||
+          row.runs.some(({ added }) => added > 0) ||
+          isErratic(row);
         return mayHaveImpact && upperBound >= (hasEffect(first) ? lowImpact(first) - IMPACT_THRESHOLD : 0);
       });
       const undecided = contenders.filter(({ runs }) => runs.length < this.setup.size.seeds);
