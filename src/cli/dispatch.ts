@@ -49,6 +49,8 @@ export function printError(error: unknown): void {
 
 function saveMemory(): void {
   setFlagsFromString('--optimize-for-size');
+  // In Node 24 this compiler takes tens of megabytes, and a long run gains no speed from it.
+  setFlagsFromString('--no-maglev');
 }
 
 async function dispatch(words: string[], entry: URL): Promise<void> {

@@ -13,6 +13,8 @@ import './testing/parts';
 
 const HOUR_US = 3_600 * US_PER_S;
 const MB = 1_000_000;
+/** A browser's worker with all code loaded takes less: see `e2e/lecture.spec.ts`. This process also holds Vitest. */
+const CODE_BYTES = 50 * MB;
 /** The clock is this much faster. As on a slow machine, the memory for checkpoints is full within the second hour. */
 const CLOCK_RATE = 4;
 
@@ -59,7 +61,7 @@ it(
       `The run holds ${(early / MB).toFixed(0)} MB after two hours, ${(late / MB).toFixed(0)} after eight.`,
     );
     expect(late / early).toBeLessThan(1.1);
-    expect(before + late).toBeLessThan(300 * MB);
+    expect(CODE_BYTES + late).toBeLessThan(300 * MB);
     // An early moment can still be reached.
     expect((await ask('seek', { us: HOUR_US })).position.us).toBe(HOUR_US);
   },
