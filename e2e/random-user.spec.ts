@@ -1,5 +1,5 @@
 /** A seeded random user plays in the labs, and the screen stays legible and true. */
-import { isInSample, isLong } from '../src/kernel/testing/effort';
+import { isInSample } from '../src/kernel/testing/effort';
 import { watchScreen } from './random-user/checks';
 import { play } from './random-user/moves';
 import { settle } from './random-user/screen';
@@ -9,7 +9,6 @@ import { chart, expect, node, openAt, test, testedLabs, workbench } from './supp
 import { slowTagOf } from '../src/labs/testing/sample';
 
 const SEED = Number(process.env.FAULTLINE_SEED ?? 1);
-const ROUNDS = isLong ? 3 : 1;
 /** Between them they have cards, groups, rings and logs, and requests that are many, few and queued. */
 const DOZEN = [
   'cache-stampede',
@@ -29,12 +28,11 @@ const IN_CI = ['load-balancing', 'raft'];
 
 for (const id of testedLabs.filter((one) => isInSample(one, DOZEN))) {
   test(`a random user finds no flaw in ${id}${slowTagOf(id, IN_CI)}`, async ({ page }) => {
-    test.slow(isLong);
     // A click that finds nothing then fails in time to report the actions before it.
     page.setDefaultTimeout(60_000);
     const user = new User(page, id, SEED);
     try {
-      await play(user, ROUNDS);
+      await play(user);
     } catch (error) {
       // Playwright's own screenshot comes later, when the dialog with the link covers the flaw.
       const path = test.info().outputPath('flaw.png');

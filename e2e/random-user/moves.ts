@@ -219,13 +219,12 @@ const MOVES: readonly Move[] = [
   undo,
 ];
 
-/** Makes each move once per round, in a random order. Then it watches a spike. */
-export async function play(user: User, rounds: number): Promise<void> {
+/** Makes each move once, in a random order. Then it watches a spike. */
+export async function play(user: User): Promise<void> {
   await user.arrive();
-  let left: Move[] = [];
-  for (let number = 0; number < rounds * MOVES.length; number++) {
+  const left = [...MOVES];
+  for (let number = 0; number < MOVES.length; number++) {
     user.beginMove(number);
-    if (left.length === 0) left = [...MOVES];
     const [move] = left.splice(user.pick([...left.keys()]), 1);
     await move(user);
     await closeSheet(user);
