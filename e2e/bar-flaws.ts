@@ -10,6 +10,8 @@ export const DRAWN = ['.react-flow__node', '[data-member]', '[data-link]', '[dat
 export function flawsBeside(clicked: Element | null): string[] {
   const whole = document.querySelector('[data-selection-bar], [data-action-bar]');
   if (!whole) return clicked ? ['there is no bar'] : [];
+  // The bar gives way to its own menu, which has the same actions.
+  if (getComputedStyle(whole).opacity === '0' && document.querySelector('[role="menu"]')) return [];
   const flaws = [...whole.querySelectorAll<HTMLElement>('button, b')].flatMap((part) => {
     const { left, right, top, bottom } = part.getBoundingClientRect();
     // A menu that the user has opened is meant to lie over the page.
