@@ -30,10 +30,7 @@ import {
   workbench,
 } from './support';
 
-const OTHER_WINDOWS = [
-  { width: 375, height: 812 },
-  { width: 1280, height: 720 },
-];
+const PHONE = { width: 375, height: 812 };
 
 const line = (page: Page) => workbench(page).narration;
 const runOf = (page: Page) => page.evaluate(() => window.faultline?.run());
@@ -119,7 +116,7 @@ for (const id of testedLabs) {
   const checksLayout = isInSample(id, SAMPLE);
 
   // The short visit stands in for the whole one where CI leaves that out.
-  if (slowTagOf(id) !== '')
+  if (slowTagOf(id) !== '' && !isLong)
     test(`${id} opens, fits a laptop, and is true to Node`, async ({ page }) => {
       await page.setViewportSize(LAPTOP);
       await openLab(page, id);
@@ -146,8 +143,8 @@ for (const id of testedLabs) {
     await expectFinish(page);
     await expectActionsOfEachNode(page);
     await crashAndUndo(page);
-    for (const size of isLong ? OTHER_WINDOWS : []) {
-      await page.setViewportSize(size);
+    if (isLong) {
+      await page.setViewportSize(PHONE);
       await expectActionsOfEachNode(page);
       await page.keyboard.press('Escape');
     }

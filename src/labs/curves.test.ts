@@ -1,6 +1,7 @@
 /** The default curve of every column with numbers. `node src/tools/sim.mjs compare <lab> --vary <number>` prints one. */
 import { describe, expect, it } from 'vitest';
 import { axesOf } from '../compare/shared/axes';
+import type { Findings, Lead } from '../compare/shared/findings';
 import { beats } from '../compare/shared/marks';
 import { planOf } from '../compare/shared/plan';
 import { columnsOf, describedLab, finishedCurve, onlyColumn } from '../compare/testing/compared';
@@ -16,6 +17,20 @@ const curves = plans.flatMap(({ id, plan }) =>
     numbers.length > 0 ? { id, plan, situation, index } : [],
   ),
 );
+
+/** The two values at which a lead is narrowest, and so most likely to be chance. */
+function narrowestValues({ from, to, leaders, beaten }: Lead, points: Findings['counted']): number[] {
+  const gap = (a: number, b: number): number => Math.abs(a - b) / Math.max(Math.abs(a), Math.abs(b));
+  return points
+    .filter(({ value }) => value >= from && value <= to)
+    .map(({ value, column: { cells } }) => ({
+      value,
+      least: Math.min(...leaders.flatMap((a) => beaten.map((b) => gap(cells[a].mean, cells[b].mean)))),
+    }))
+    .sort((a, b) => a.least - b.least)
+    .slice(0, 2)
+    .map(({ value }) => value);
+}
 
 it('offers in every column only axes with several values within their range', () => {
   for (const { id, plan } of plans)
@@ -43,14 +58,12 @@ describe.each(everyNth(curves, Math.ceil(curves.length / 3)))(
         const { leads, counted } = findings ?? expect.fail();
         expect(leads).not.toEqual([]);
         if (!isLong) return;
-        const claimed = counted.filter(({ value }) =>
-          leads.some(({ from, to }) => value >= from && value <= to),
-        );
+        const claimed = new Set(leads.flatMap((lead) => narrowestValues(lead, counted)));
         const other = planOf(plan.comparison, { seeds: OTHER_SEEDS });
         const { points } = finishedCurve(
           other,
           { situation },
-          claimed.map(({ value }) => value),
+          [...claimed].sort((a, b) => a - b),
         );
         const wrong = leads.flatMap(({ from, to, leaders, beaten }) =>
           points

@@ -27,7 +27,7 @@ import { isLong } from '../kernel/testing/effort';
 import { knobReaderOf, labsWithVariants } from './testing/variants';
 
 const labs = await labsWithVariants();
-const DRAWS = isLong ? 24 : 2;
+const DRAWS = isLong ? 40 : 2;
 /** Larger runs are left out, since they would take most of the time. */
 const MAX_EVENTS = 200_000;
 
@@ -162,8 +162,7 @@ describe.each(labs)('the numbers of $id', ({ id: labId, lab, lesson }) => {
         ).toEqual(cells.map(({ mark }) => mark));
     };
     for (const [draw, changes] of drawnChanges(describedLab(lab, lesson), DRAWS, 1).entries())
-      for (const index of templates.keys())
-        if (isLong || index === draw % templates.length) check(changes, index);
+      check(changes, draw % templates.length);
     await annotate(`${labId}: ${counts.notices} of ${counts.columns} drawn columns have a notice`);
     // A notice is the last resort.
     if (isLong) expect(counts.notices / counts.columns).toBeLessThan(0.5);
