@@ -12,7 +12,7 @@ const LINKS = 'main :is(.react-flow__edge, [data-link])';
 const BAR = '[data-action-bar] button:not([data-members])';
 const MENU_ITEMS = '[role^="menuitem"]';
 /** These play the run in real time, or leave the lab. */
-const NOT_NOW = /^(Why\?|Open in|Back$)/;
+const NOT_NOW = /^(Why\?|(Read|Write) here|Open in|Back$)/;
 const PANELS = ['Story', 'Settings', 'Inspect', 'Code'];
 
 async function goToSecond(user: User, verb: string, second: number): Promise<void> {
