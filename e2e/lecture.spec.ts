@@ -44,14 +44,16 @@ async function openViews(page: Page, round: number): Promise<void> {
   }
 }
 
-/** The first round waits for the whole matrix. Later rounds leave it while its workers still run. */
+/** The first round waits for the whole result. Later rounds leave it while its workers still run. */
 async function openCompare(page: Page, round: number): Promise<void> {
   const tab = workbench(page).topBar.getByRole('button', { name: 'Compare', exact: true });
   if (!(await tab.isVisible())) return;
   await tab.click();
-  const matrix = page.getByRole('table', { name: 'Variants' });
-  await expect(matrix).toBeVisible();
-  if (round === 1) await expect(matrix).toHaveAttribute('aria-busy', 'false');
+  // A lab without variants shows a curve.
+  const curve = page.locator('[aria-busy]:has(> [role="status"])');
+  const result = page.getByRole('table', { name: 'Variants' }).or(curve).first();
+  await expect(result).toBeVisible();
+  if (round === 1) await expect(result).toHaveAttribute('aria-busy', 'false');
   await page.waitForTimeout(PLAY_MS);
 }
 
