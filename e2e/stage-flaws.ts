@@ -141,8 +141,8 @@ export async function flawsOf({ names, nodes, chart, caption: wanted }: Wanted):
     // In the sentence of a lesson step, "readers" or "posts" is a plain word.
     if (wanted === undefined && name.endsWith('s')) continue;
     if (!has(ofThisRun, name) && !nodes.includes(name)) continue;
-    const hasCard = picture.querySelector(`.react-flow__node[data-id="${name}"]`) !== null;
-    if (!hasCard && !signs.some((sign) => has(all, sign))) flaws.add(`not drawn: ${name}`);
+    const shape = picture.querySelector(`.react-flow__node[data-id="${name}"], [data-member="${name}"]`);
+    if (!shape && !signs.some((sign) => has(all, sign))) flaws.add(`not drawn: ${name}`);
     const row = picture.querySelector(`[data-log="${name}"]`);
     const isEmpty = row && !row.querySelector('[data-state]');
     if (isEmpty && picture.querySelector('[data-log] [data-state]'))
