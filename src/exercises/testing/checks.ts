@@ -27,20 +27,16 @@ export async function checked(exercise: string, program: Program, options?: Chec
 }
 
 /** A check that ends at its first failure, before shrinking. */
-function unshrunk(exercise: string, program: Program, seeds?: number): Promise<Checking> {
+function unshrunk(exercise: string, program: Program): Promise<Checking> {
   let isTold = false;
   const onChange = ({ failure }: Checking): void => {
     isTold = failure !== null;
   };
-  return checked(exercise, program, { seeds, onChange, isStopped: () => isTold });
+  return checked(exercise, program, { onChange, isStopped: () => isTold });
 }
 
-export async function firstFailure(
-  exercise: string,
-  program: Program,
-  seeds?: number,
-): Promise<Checking['failure']> {
-  return (await unshrunk(exercise, program, seeds)).failure;
+export async function firstFailure(exercise: string, program: Program): Promise<Checking['failure']> {
+  return (await unshrunk(exercise, program)).failure;
 }
 
 export async function verdictOf(exercise: string, program: Program): Promise<Checking['verdict']> {

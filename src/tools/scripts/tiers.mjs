@@ -33,10 +33,13 @@ export function selectTier(tier) {
   const whole = testFiles().filter((file) => (markOf(file) ?? 'full') === tier);
   if (tier === 'full') return [{ files: whole, titles: without(['quick', 'slow', 'long']) }];
   const byTitle = testsWith(new RegExp(` @${tier}\\b`)).filter((file) => !whole.includes(file));
-  if (tier === 'long')
+  if (tier === 'long') {
+    const all = [...new Set([...whole, ...testsImporting(SAMPLE_SIZES)])].sort();
     return [
-      { files: [...new Set([...whole, ...byTitle, ...testsImporting(SAMPLE_SIZES)])].sort(), titles: '' },
+      { files: all, titles: '' },
+      { files: byTitle.filter((file) => !all.includes(file)), titles: '@long\\b' },
     ];
+  }
   /** @type {(string | undefined)[]} */
   const slowerFiles = slower.filter((one) => one !== 'full');
   return [

@@ -24,6 +24,7 @@ describe('the tier of a test', () => {
     ['src/cli/links.test.ts', [], ['slow']],
     ['src/exercises/task-rules.test.ts', ['slow'], ['slow']],
     ['src/patterns/paxos/states.test.ts', ['slow', 'long'], ['long']],
+    ['e2e/engines/journeys.spec.ts', [], ['full']],
     ['e2e/labs.spec.ts', ['slow'], ['slow', 'long']],
     ['e2e/engines/labs.spec.ts', ['long'], ['long']],
     // It takes a sample, through a helper.
