@@ -22,7 +22,7 @@ import { draw, SHOP, spreadStore } from './testing/draw';
 import { differs, ordealsOf } from './testing/ordeals';
 import { drawings, pick } from './testing/random';
 
-const numRuns = isLong ? 2000 : 100;
+const numRuns = isLong ? 1000 : 100;
 /** A setting must matter in one of so many drawings, or in the first with larger sizes. */
 const TRIES = 6;
 

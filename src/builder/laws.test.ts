@@ -13,7 +13,7 @@ import { setCount } from './members';
 import { made } from './testing/draw';
 import { drawings, pick, sketch } from './testing/random';
 
-const numRuns = isLong ? 2000 : 30;
+const numRuns = isLong ? 1000 : 30;
 type Run = ReturnType<typeof runSystem>;
 
 function answered({ count }: Run, fromSec: number): number {

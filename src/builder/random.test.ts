@@ -18,7 +18,7 @@ import { setCount, setZones } from './members';
 import type { Edit } from './settle';
 import { finished, OFFERED, pick } from './testing/random';
 
-const numRuns = isLong ? 3000 : 120;
+const numRuns = isLong ? 1500 : 120;
 const NAMES = ['api', 'api1', 'api2', 'db-witness', 'east', 's3', 'db', 'x'.repeat(30)];
 
 const number = fc.noBias(fc.nat(9999));

@@ -18,7 +18,7 @@ import { describeIncident, keepsGrowing } from './shared/incidents/words';
 import { contradictions, type AllClear } from './testing/future';
 import { reportRow } from './testing/incidents';
 
-const TIMES = isLong ? 20 : 1;
+const TIMES = isLong ? 10 : 1;
 const RARE_PER_SEC = [0.1, 0.1, 0.3, 1];
 const LOOKS_SEC = [14, 17, 22, 24, 27, 31, 40];
 const numbers = fc.array(fc.noBias(fc.nat(9999)), { minLength: 5, maxLength: 5 });

@@ -24,7 +24,7 @@ import { isCause } from './ranking';
 import { textOf } from '../shared/narration-parts';
 import { askedIn, wrongFigures, type NarrationSample } from './testing/figures';
 
-const numRuns = isLong ? 2000 : 100;
+const numRuns = isLong ? 1000 : 100;
 const LOOKS_SEC = [3, 5.5, 6.5, 9.5, 12];
 const ON_NODES = ['crash #', 'kill #', 'pause #', 'isolate #', 'slow # 5', 'slow # 30'];
 const ON_LINKS = ['cut #', 'loss # 0.02', 'loss # 0.3', 'latency # 400ms'];

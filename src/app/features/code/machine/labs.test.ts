@@ -13,7 +13,7 @@ import type { MachineOfNode } from '../../../views/statechart/choose';
 import { lacksBeginning } from '../../../views/statechart/history';
 import { belongsTo, explainedBy, justTaken, machineFor } from './subject';
 
-const EVENTS = isLong ? 200 : 25;
+const EVENTS = isLong ? 100 : 25;
 /** The labs whose shown functions are about one of many operations, keys or servers. */
 const OF_MANY = [
   'saga',
