@@ -53,9 +53,11 @@ export const useDialogs = create<Dialogs>(() => ({
   guideMaker: null,
 }));
 
+/** The other dialogs speak of the run, which *Compare* hides. */
+const OVER_COMPARE: readonly Dialogs['open'][] = ['help', 'talk', 'problem', 'picture'];
+
 function pauseFor(open: Dialogs['open'], mayResume = true): void {
-  // The others speak of the run, which *Compare* hides.
-  if (open !== 'help' && open !== 'talk' && open !== 'problem') leaveCompare();
+  if (!OVER_COMPARE.includes(open)) leaveCompare();
   const resume = mayResume && useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open, resume });

@@ -46,6 +46,7 @@ const KEEP_COMPARE_OPEN = [
   COMPARE_ALL.id,
   REPORT_PROBLEM.id,
   'show controls',
+  'save picture',
   'hide controls',
   'theme',
   'help',

@@ -6,6 +6,7 @@ import type { Column } from '../../../compare/shared/matrix';
 import { PLACEHOLDER } from '../../../scenario/lab/situation-template';
 import { Button } from '../../../ui/button';
 import styles from './headings.module.css';
+import { keepUnitsAttached } from './keep-units-attached';
 import { NumberField, NumberText } from './number-field';
 
 interface CaptionProps {
@@ -25,7 +26,7 @@ export function Caption({
   const clauses = [...caption.split('; '), ...others.map(({ id, name }) => `${name} {${id}}`)];
   const draw = (part: string, index: number): ReactNode => {
     const number = index % 2 === 1 ? numbers.find(({ id }) => id === part) : undefined;
-    if (!number) return part.replace(/(?<=\d) (?=[%×]|m?s\b|req)/g, '\u00a0');
+    if (!number) return keepUnitsAttached(part);
     return isEditable ? (
       <NumberField key={part} number={number} onProblem={setProblem} />
     ) : (

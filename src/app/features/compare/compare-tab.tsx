@@ -30,12 +30,12 @@ export function CompareTab({ pageLink }: PageLinkProps): ReactNode {
   }, [problem]);
   if (systems)
     return (
-      <main className={styles.tab}>
+      <main className={styles.tab} data-compare>
         <SystemsView comparison={systems} plan={plan} pageLink={pageLink} />
       </main>
     );
   return (
-    <main className={styles.tab}>
+    <main className={styles.tab} data-compare>
       {isCauseOpen
         ? hasArrived && <Withheld what="curves" />
         : curve

@@ -62,6 +62,7 @@ export function CurveView({ curvePlan, pageLink }: PageLinkProps & { curvePlan: 
             <button
               type="button"
               className={styles.link}
+              data-screen-only
               onClick={() => {
                 showInCompare({ figures: situation.id });
               }}
@@ -72,7 +73,12 @@ export function CurveView({ curvePlan, pageLink }: PageLinkProps & { curvePlan: 
           </CurveFigure>
           <footer className={`${tabStyles.footer} ${styles.footer}`}>
             {problem === null ? (
-              <p title={MARKS_LEGEND}>{methodOf(curvePlan, curve, !isEmbedded)}</p>
+              <p title={MARKS_LEGEND}>
+                {methodOf(curvePlan, curve)}{' '}
+                <span data-screen-only>
+                  Drag the marker to your own value.{!isEmbedded && ' Select a row to watch its run.'}
+                </span>
+              </p>
             ) : (
               <StoppedRuns {...{ problem, retry }} />
             )}
@@ -85,13 +91,12 @@ export function CurveView({ curvePlan, pageLink }: PageLinkProps & { curvePlan: 
   );
 }
 
-function methodOf({ plan, axis }: CurvePlan, { points, marked, findings }: Curve, canWatch: boolean): string {
+function methodOf({ plan, axis }: CurvePlan, { points, marked, findings }: Curve): string {
   const [notices, { kind }] = [describeNotices(axis, points), figureScaleOf(points)];
   return [
     ...(findings?.intervals.length ? ['The change lies somewhere in the amber band.'] : []),
     `Mean of ${plan.comparison.seeds.length} random runs (seeds), whose range is shaded around the thick line${kind === 'linear' ? '' : `, on a ${kind} scale`}.`,
     `At the marker: ${describeExtent(marked.column).toLowerCase()}`,
-    `Drag the marker to your own value.${canWatch ? ' Select a row to watch its run.' : ''}`,
     ...(notices.length > 0 ? ['The sentence ignores hollow points.', ...notices] : []),
   ].join(' ');
 }

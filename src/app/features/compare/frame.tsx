@@ -12,6 +12,7 @@ import { isRegularLab } from '../share/title';
 import { choose } from './choices';
 import styles from './compare-tab.module.css';
 import { resetAll } from './edits';
+import { keepUnitsAttached } from './keep-units-attached';
 
 export interface PageLinkProps {
   /** In an embed, the link to the whole page. Only there can a cell be watched. */
@@ -65,7 +66,7 @@ export function Notes({ plan: { notes, comparison } }: { plan: Plan }): ReactNod
   return (
     notes.length > 0 && (
       <p className={styles.notes}>
-        {notes.join(' ')}{' '}
+        {keepUnitsAttached(notes.join(' '))}{' '}
         {Object.keys({ ...comparison.settings, ...comparison.numbers }).length > 0 && (
           <button type="button" onClick={() => void resetAll()}>
             Reset all

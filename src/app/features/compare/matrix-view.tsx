@@ -103,7 +103,9 @@ export function MatrixView({
           <span role="status" ref={announceOnMount}>
             {isBusy ? 'Running…' : describeSeeds(comparison)}
           </span>{' '}
-          {isBusy ? progressOf(plan, columns) : hintOn(columns, !pageLink, !opened)}{' '}
+          <span data-screen-only>
+            {isBusy ? progressOf(plan, columns) : hintOn(columns, !pageLink, !opened)}
+          </span>{' '}
           <Legend columns={shown} />
         </p>
       )}

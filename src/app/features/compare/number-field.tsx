@@ -90,6 +90,7 @@ export function NumberField({ number, onProblem }: NumberFieldProps): ReactNode 
       {value !== labValue && (
         <button
           type="button"
+          data-screen-only
           aria-label={`Reset the ${name} to ${formatNumber(unit, labValue)}`}
           title={`Reset to ${formatNumber(unit, labValue)}`}
           onClick={({ detail: clicks }) => {

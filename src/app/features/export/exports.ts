@@ -10,6 +10,7 @@ import { useOverlay } from '../../diagram/canvas/overlay';
 import { shownTopology } from '../../diagram/canvas/shown-topology';
 import { formatMoment, formatNumber, formatSince } from '../../../drawing/text/format';
 import { useDetails } from '../../diagram/detail/feed';
+import { compareSegmentsOf } from '../../state/compare-tab';
 import { controller } from '../../state/run/controller';
 import { faultLabelOf } from '../../../drawing/diagram/active-clips';
 import { playsFast } from '../../state/run/plays-fast';
@@ -21,7 +22,7 @@ import type { Box } from '../../../drawing/geometry';
 import { captureElement, fontRulesFor } from '../film/capture-element';
 import { drawDetails } from './cards';
 import { drawMarks } from '../../../drawing/widgets/paint';
-import { fileName, type NameParts } from './names';
+import { fileName, joinFileName, type NameParts } from './names';
 import { saveBlob } from '../../../ui/save-file';
 import { escapeXml, SvgPen } from '../../../drawing/pens/svg-pen';
 import { paddedBoundsOf } from './topology';
@@ -66,9 +67,15 @@ function createTextMeasurer(): ((font: string, text: string) => number) | null {
 
 const TITLE_HEIGHT = 44;
 
-/** Puts the lab and the time above a drawing, and the page's fonts into its file. */
-async function finish(pen: SvgPen, drawn: Box, name: Picture['fileName']): Promise<Picture> {
-  const title = `${useLab.getState().lab?.scenario.title ?? ''} at ${formatSince(nowUs())}`;
+const labTitle = (): string => useLab.getState().lab?.scenario.title ?? '';
+
+/** Puts a title above a drawing, and the page's fonts into its file. */
+async function finish(
+  pen: SvgPen,
+  drawn: Box,
+  name: Picture['fileName'],
+  title = `${labTitle()} at ${formatSince(nowUs())}`,
+): Promise<Picture> {
   const frame = { ...drawn, y: drawn.y - TITLE_HEIGHT, height: drawn.height + TITLE_HEIGHT };
   const token = readTokens();
   [pen.globalAlpha, pen.fillStyle] = [1, token('ground')];
@@ -86,25 +93,45 @@ async function finish(pen: SvgPen, drawn: Box, name: Picture['fileName']): Promi
 const SCREEN_SCALE = 2;
 const SCREEN_MARGIN = 16;
 
-/** Views that only the browser can draw, such as Raft's ring, as pixels; null until they are on screen. */
-export async function drawScreen(views: readonly Element[]): Promise<Picture | null> {
-  const [page, canvas] = [document.getElementById('root'), document.createElement('canvas')];
+/** The pixels of a part of an element, with a margin. */
+async function drawPixels(element: HTMLElement, part: Box): Promise<[SvgPen, Box] | null> {
+  const canvas = document.createElement('canvas');
   const context = canvas.getContext('2d');
-  if (!page || !context || views.length === 0) return null;
-  const frame = paddedBoundsOf(
-    views.map((view) => view.getBoundingClientRect()),
-    0,
-  );
-  [canvas.width, canvas.height] = [frame.width * SCREEN_SCALE, frame.height * SCREEN_SCALE];
+  if (!context) return null;
+  [canvas.width, canvas.height] = [part.width * SCREEN_SCALE, part.height * SCREEN_SCALE];
   context.scale(SCREEN_SCALE, SCREEN_SCALE);
-  context.translate(-frame.x, -frame.y);
-  await captureElement(page, context, { width: innerWidth, height: innerHeight });
+  context.translate(-part.x, -part.y);
+  const height = Math.max(innerHeight, part.height);
+  await captureElement(element, context, { width: innerWidth, height, isAsOnScreen: true });
   const pen = new SvgPen();
   pen.fillStyle = readTokens()('ground');
-  const padded = paddedBoundsOf([{ ...frame, x: 0, y: 0 }], SCREEN_MARGIN);
+  const padded = paddedBoundsOf([{ ...part, x: 0, y: 0 }], SCREEN_MARGIN);
   pen.fillRect(padded.x, padded.y, padded.width, padded.height);
-  pen.insert(`<image width="${frame.width}" height="${frame.height}" href="${canvas.toDataURL()}"/>`);
-  return finish(pen, padded, (extension) => exportFileName('diagram', extension, { atUs: nowUs() }));
+  pen.insert(`<image width="${part.width}" height="${part.height}" href="${canvas.toDataURL()}"/>`);
+  return [pen, padded];
+}
+
+/** Views that only the browser can draw, such as Raft's ring, as pixels; null until they are on screen. */
+export async function drawScreen(views: readonly Element[]): Promise<Picture | null> {
+  const page = document.getElementById('root');
+  if (!page || views.length === 0) return null;
+  const boxes = views.map((view) => view.getBoundingClientRect());
+  const drawn = await drawPixels(page, paddedBoundsOf(boxes, 0));
+  return drawn && finish(...drawn, (extension) => exportFileName('diagram', extension, { atUs: nowUs() }));
+}
+
+/** The matrix or the curve of the tab *Compare*, whose style sheets say what a picture leaves out. */
+export async function drawCompare(tab: HTMLElement): Promise<Picture | null> {
+  const copy = tab.cloneNode(true) as HTMLElement;
+  copy.dataset.picture = '';
+  Object.assign(copy.style, { width: `${tab.offsetWidth}px`, padding: getComputedStyle(tab).padding });
+  document.body.append(copy);
+  const part = { x: 0, y: 0, width: copy.offsetWidth, height: copy.offsetHeight };
+  copy.remove();
+  const { labId, lab } = useLab.getState();
+  const name = [fileStem(labId, lab?.scenario), ...compareSegmentsOf(location.hash)];
+  const drawn = await drawPixels(copy, part);
+  return drawn && finish(...drawn, (extension) => joinFileName(name, extension), labTitle());
 }
 
 /** The topology as it is now; null until it is on screen. */

@@ -19,6 +19,9 @@ export interface NameParts {
 /** The name of an exported file, such as `load-balancing-seed7-12.345s-topology.svg`. */
 export function fileName({ labId, seed, what, atUs, toUs, extension }: NameParts): string {
   const time = toUs === undefined ? formatSeconds(atUs) : `${formatSeconds(atUs)}-${formatSeconds(toUs)}`;
-  const stem = [labId, `seed${seed}`, time, what].join('-');
-  return `${stem.replace(/[^\p{L}\p{M}\p{N}_.-]+/gu, '_')}.${extension}`;
+  return joinFileName([labId, `seed${seed}`, time, what], extension);
+}
+
+export function joinFileName(parts: readonly string[], extension: string): string {
+  return `${parts.join('-').replace(/[^\p{L}\p{M}\p{N}_.-]+/gu, '_')}.${extension}`;
 }

@@ -1,10 +1,11 @@
-/** *Save a picture*: a preview of the lab's own view, of the nodes or of the sequence diagram, to save or copy. */
+/** *Save a picture*: a preview of the lab's own view, the nodes, the sequence diagram or *Compare*, to save or copy. */
 import { Copy, FileDown } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { RadioRow } from '../../../ui/radio-row';
 import { pngOf, saveBlob, svgUrl } from '../../../ui/save-file';
+import { useCompareTab } from '../../state/compare-tab';
 import { closeDialogs } from '../../state/dialogs';
 import { openViews, setOpenViews } from '../../state/open-views';
 import { useLab } from '../../state/run/store';
@@ -13,10 +14,10 @@ import { TOPOLOGY } from '../../state/view-choice';
 import { useShownViews } from '../../views/use-shown-views';
 import { copyImage } from '../share/clipboard';
 import styles from '../share/share-dialog.module.css';
-import { drawScreen, drawSequence, drawTopology, type Picture } from './exports';
+import { drawCompare, drawScreen, drawSequence, drawTopology, type Picture } from './exports';
 
 const SEQUENCE = 'space-time';
-/** The open views, where they are neither the nodes nor the sequence diagram. They have no SVG. */
+/** *Compare*, or the open views if they are neither the nodes nor the sequence diagram. They have no SVG. */
 const SCREEN = 'screen';
 const LABELS: Record<string, string> = {
   [SCREEN]: 'As on screen',
@@ -31,15 +32,22 @@ const viewElement = (id: string) => document.querySelector<HTMLElement>(`main [d
 
 const shownViews = () => [...document.querySelectorAll('main [data-panel]')];
 
+const compareTab = (): HTMLElement | null => document.querySelector('main[data-compare]');
+
+/** A picture of half of the runs would look like a result. */
+const isComparing = (): boolean => Boolean(compareTab()?.querySelector('[aria-busy="true"]'));
+
 async function draw(view: string): Promise<Picture | null> {
   await untilDrawn(view === SCREEN ? document.querySelector('main') : viewElement(view));
-  if (view === SCREEN) return drawScreen(shownViews());
+  const tab = compareTab();
+  if (view === SCREEN) return tab ? drawCompare(tab) : drawScreen(shownViews());
   return viewElement(view) && (view === SEQUENCE ? drawSequence() : drawTopology());
 }
 
 async function drawWhenReady(view: string, isWanted: () => boolean): Promise<Picture | null> {
   for (let attempt = 0; attempt < MAX_ATTEMPTS && isWanted(); attempt++) {
-    await new Promise((done) => setTimeout(done, SETTLE_MS));
+    do await new Promise((done) => setTimeout(done, SETTLE_MS));
+    while (isComparing() && isWanted());
     const picture = await draw(view).catch(() => null);
     if (picture) return picture;
   }
@@ -73,15 +81,25 @@ function usePicture(view: string): Picture | null | undefined {
 
 export function PictureDialog() {
   const { all, open } = useShownViews();
-  const [first] = useState(
-    () =>
-      [SEQUENCE, TOPOLOGY].find((id) => open.includes(id)) ?? (shownViews().length > 0 ? SCREEN : TOPOLOGY),
+  const isCompare = useCompareTab((tab) => tab.isOpen);
+  const [first] = useState(() =>
+    isCompare
+      ? SCREEN
+      : ([SEQUENCE, TOPOLOGY].find((id) => open.includes(id)) ??
+        (shownViews().length > 0 ? SCREEN : TOPOLOGY)),
   );
-  const options = [SCREEN, TOPOLOGY, SEQUENCE].filter((id) => id === first || all.includes(id));
+  const options = [SCREEN, TOPOLOGY, SEQUENCE].filter(
+    (id) => id === first || (!isCompare && all.includes(id)),
+  );
   const [view, setView] = useState(first);
   const picture = usePicture(view);
   const [status, setStatus] = useState('');
-  const missing = picture === null ? 'This view could not be drawn.' : 'Drawing…';
+  const missing =
+    picture === null
+      ? 'This view could not be drawn.'
+      : isCompare
+        ? 'Drawing as soon as the runs have ended…'
+        : 'Drawing…';
   const action = (run: (drawn: Picture) => Promise<string>) => ({
     refusal: picture ? null : missing,
     onClick: () => {

@@ -42,14 +42,22 @@ export async function fontRulesFor(svg: string): Promise<string> {
 
 const pageRules = (): CSSRule[] => [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
 
+async function textOf(rules: readonly CSSRule[]): Promise<string> {
+  return (await Promise.all(rules.map(inlineRule))).join('\n');
+}
+
+/** Decides the media queries for the present window. Firefox would decide them for the size at which it draws. */
+function rulesOfWindow(rule: CSSRule): CSSRule[] {
+  if (!(rule instanceof CSSMediaRule)) return [rule];
+  return matchMedia(rule.conditionText).matches ? [...rule.cssRules].flatMap(rulesOfWindow) : [];
+}
+
 let styleCache = { about: '', text: '' };
 
 async function styleText(): Promise<string> {
   const loaded = [...document.fonts].filter(({ status }) => status === 'loaded');
   const cacheKey = [document.styleSheets.length, loaded.length].join();
-  if (cacheKey !== styleCache.about) {
-    styleCache = { about: cacheKey, text: (await Promise.all(pageRules().map(inlineRule))).join('\n') };
-  }
+  if (cacheKey !== styleCache.about) styleCache = { about: cacheKey, text: await textOf(pageRules()) };
   return styleCache.text;
 }
 
@@ -78,15 +86,16 @@ function cloneForCapture(element: HTMLElement): Node {
   return copy;
 }
 
-/** The element is laid out as in a window of the given size. */
+/** The element is laid out as in a window of the given size. `isAsOnScreen` keeps the real window's styles. */
 export async function captureElement(
   element: HTMLElement,
   pen: CanvasRenderingContext2D,
-  { width, height }: { width: number; height: number },
+  { width, height, isAsOnScreen = false }: { width: number; height: number; isAsOnScreen?: boolean },
 ): Promise<void> {
+  const styles = await (isAsOnScreen ? textOf(pageRules().flatMap(rulesOfWindow)) : styleText());
   const body = document.createElement('body');
   body.append(
-    Object.assign(document.createElement('style'), { textContent: await styleText() }),
+    Object.assign(document.createElement('style'), { textContent: styles }),
     cloneForCapture(element),
   );
   const size = `width="${width}" height="${height}"`;
