@@ -1,4 +1,5 @@
 /** The curves of *Compare*. `compare/shared/curve.test.ts` and `labs/curves.test.ts` test their sentences. */
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import type { CompareResult } from '../src/library/compare-types';
 import { barriers, command, expect, momentLink, sim, test } from './support';
@@ -24,6 +25,8 @@ test('a heading opens the curve of the command line, whose marker is a number, a
   await button(page, /^Overload/).click();
   await expect(page).toHaveURL(/#\/retries\/compare\/curve\/overload$/);
   await expect(sentence(page)).toHaveText(/^Load up to/);
+  const told = (await sentence(page).innerText()).replace(/\s/g, ' ');
+  expect(readFileSync('README.md', 'utf8')).toContain(told);
   expect(await barriers(page)).toEqual([]);
 
   const marker = page.getByRole('slider', { name: 'Load' });
@@ -85,6 +88,25 @@ test('a curve takes a setting and another figure, and a wrong address leads to t
   await expect(sentence(page)).toContainText('error rate');
   await button(page, /^All figures/).click();
   await expect(page.getByRole('table', { name: /^Variants in “Thundering herd”/ })).toBeVisible();
+});
+
+test('a picture of Compare waits for the runs, and has all that the tab scrolls through', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 500 });
+  await page.goto('/#/circuit-breaker/compare');
+  await expect(page.getByRole('table', { name: 'Variants' })).toHaveAttribute('aria-busy', 'true');
+  await command(page, 'Save a picture');
+  const preview = page.getByAltText('Preview');
+  await expect(preview).toBeVisible();
+  const table = page.locator('main table');
+  expect(await table.getAttribute('aria-busy')).toBe('false');
+  const { y = 0, height = 0 } = (await table.boundingBox()) ?? {};
+  expect(y + height).toBeGreaterThan(500);
+  expect(await preview.evaluate((image: HTMLImageElement) => image.naturalHeight)).toBeGreaterThan(
+    y + height,
+  );
+  await expect(page).toHaveURL(/\/compare$/);
 });
 
 test('a built system has the curve of its traffic, with lines for a second setting', async ({ page }) => {

@@ -49,7 +49,10 @@ export async function savePicture(page: Page, file: string): Promise<void> {
   await page.mouse.move(0, 0);
   // Lets notices and the buttons of the stage fade.
   await page.waitForTimeout(8500);
-  const png = await page.screenshot();
+  await savePng(await page.screenshot(), file);
+}
+
+export async function savePng(png: Buffer, file: string): Promise<void> {
   const [width, height] = sizeOf(png);
   const rgba = await decode(png);
   const palette = quantize(rgba, 256);

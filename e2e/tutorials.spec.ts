@@ -1,7 +1,8 @@
 /** The four tutorials, by the names in their text. `FAULTLINE_PICTURES=1` also redoes all of `docs/pictures/`. */
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { target } from './fault-tools';
-import { FRAME_MS, REDO_PICTURES, saveAnimation, savePicture } from './pictures';
+import { FRAME_MS, REDO_PICTURES, saveAnimation, savePicture, savePng } from './pictures';
 import {
   barriers,
   chart,
@@ -27,6 +28,15 @@ const type =
   (text: string): Action =>
   (page, name) =>
     page.getByRole('textbox', { name, exact: true }).fill(text);
+/** Types a number of *Compare*, and waits for its runs. */
+const enterNumber =
+  (text: string): Action =>
+  async (page, name) => {
+    await page.getByRole('textbox', { name, exact: true }).first().fill(text);
+    await page.keyboard.press('Enter');
+    await expect(button(page, new RegExp(`^Reset the ${name}`, 'i')).first()).toBeVisible();
+    await expect(page.getByRole('table')).toHaveAttribute('aria-busy', 'false');
+  };
 const scrollTo: Action = (page, name) =>
   heading(page, name).evaluate((element) => {
     element.scrollIntoView();
@@ -112,13 +122,27 @@ test('explore a pattern and its variants @quick', ({ page }) =>
     });
     await expect(chart(page, 'throughput').locator('[data-numbers]')).toContainText(/\D0\s%\s*errors/);
     await step(8, click);
-    const yours = page
-      .getByRole('row', { name: /^Exponential backoff/ })
-      .getByRole('cell')
-      .first();
-    await expect(yours).toContainText(/^0 best/);
-    await step(9, click);
-    await step(10, click, click, click, presentSlides, key);
+    const cells = (variant: string): Locator =>
+      page.getByRole('row', { name: new RegExp(`^${variant}`) }).getByRole('cell');
+    await expect(cells('Exponential backoff').first()).toContainText(/^0 best/);
+    await expect(cells('No retries').last()).toContainText('best');
+    await step(9, enterNumber('2'));
+    for (const variant of ['Immediate retries', 'Retry budget'])
+      await expect(cells(variant).nth(1)).toContainText('best');
+    await step(10, enterNumber('20'));
+    await expect(cells('No retries').last()).toContainText('worst');
+    await step(11, (_, name) => button(page, new RegExp(`^${name}`)).click());
+    await expect(page.getByText(/From 50\s% .*: No retries has the fewest/)).toBeVisible();
+    const saving = page.waitForEvent('download');
+    await step(12, click, click, click, key);
+    expect((await saving).suggestedFilename()).toBe('retries-compare-curve-overload.png');
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await step(13, click, click);
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+      /20\s% busy; 2\s% of calls fail/,
+    );
+    await step(14, click);
+    await step(15, click, click, click, presentSlides, key);
     await expect(page.getByRole('table').getByText('best').filter({ visible: true }).first()).toBeVisible();
     await page.goto(link);
     await expect(sentence(page)).toHaveText(fixed);
@@ -213,6 +237,15 @@ if (REDO_PICTURES)
     await play(page, await workbench(page).mainButton.innerText());
     await expect(sentence(page)).toContainText('double charges');
     await savePicture(page, 'idempotency.png');
+  });
+
+if (REDO_PICTURES)
+  test('the curve of the README', async ({ page }) => {
+    await page.setViewportSize({ width: 1100, height: 620 });
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.goto('/#/retries/compare/curve/overload');
+    const file = await workbench(page).save('Save a picture', 'Save PNG');
+    await savePng(readFileSync(await file.path()), 'curve.png');
   });
 
 if (REDO_PICTURES)
