@@ -151,6 +151,12 @@ describe('a backup', () => {
     expect(timeless(await page.save())).toEqual(timeless(file));
   });
 
+  it('of release 1.2.0 keeps the numbers of Compare', async () => {
+    const page = await visit();
+    expect(await page.restore(sampleText('numbers.backup.json'))).toMatch(/^Restored 1 recent run/);
+    expect(JSON.parse(await page.save())).toMatchObject({ runs: [{ moment: { numbers: { stall: 3000 } } }] });
+  });
+
   it('brings all work into an empty browser, and a second time changes nothing', async () => {
     const page = await visit();
     await page.work(1);

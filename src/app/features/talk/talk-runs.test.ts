@@ -145,7 +145,7 @@ describe('a slide', () => {
     },
   );
 
-  it.each(['made.talk.json', 'written.talk.json', 'compare.talk.json'])(
+  it.each(['made.talk.json', 'written.talk.json', 'compare.talk.json', 'curve.talk.json'])(
     'of the released %s opens whole, at its moment',
     { timeout: 60_000 },
     async (name) => {
