@@ -88,7 +88,9 @@ it('lights the statements that V8 saw run, in each lab', { timeout: 600_000 }, a
   }
   const input = JSON.stringify(cases.map(({ job }) => job));
   const program = join(folder, 'run/code/testing/v8-coverage.js');
-  const coverage = JSON.parse(execFileSync(process.execPath, [program], { input }).toString()) as Coverage;
+  // Node 24 does not count a call that optimised code has inlined.
+  const words = ['--no-opt', '--no-maglev', program];
+  const coverage = JSON.parse(execFileSync(process.execPath, words, { input }).toString()) as Coverage;
 
   const compared = new Set<string>();
   for (const [index, { job, functions, explained }] of cases.entries())
