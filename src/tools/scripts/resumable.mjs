@@ -10,7 +10,7 @@ prepare();
 const { browserTests, build, close, unitTests } = await import('./checks.mjs');
 const { ensureEngines } = await import('./engines.mjs');
 const { isBrowserTest, isUnitTest } = await import('./files.mjs');
-const { reachedBy } = await import('./reach.mjs');
+const { reachedBy, testsImporting } = await import('./reach.mjs');
 const { latestResults, presentTree, resultsFolder, saveTree } = await import('./results.mjs');
 const { narrow, selectTier } = await import('./tiers.mjs');
 
@@ -67,8 +67,9 @@ async function run(open) {
     return { FAULTLINE_PROGRESS: JSON.stringify(progress), ...(tier === 'long' && { FAULTLINE_LONG: '1' }) };
   };
   const todo = narrow(selections, (file) => open.includes(file));
-  // Test files share a process, so those of memory would also measure what others have left behind.
-  const isOfMemory = (/** @type {string} */ file) => file.endsWith('/memory.test.ts');
+  // Test files share a process, so those that measure its heap would also measure what others have left behind.
+  const ofMemory = testsImporting('src/run/testing/memory.ts');
+  const isOfMemory = (/** @type {string} */ file) => ofMemory.includes(file);
   const unit = narrow(todo, isUnitTest);
   const browser = narrow(todo, isBrowserTest);
   await build();
