@@ -2,7 +2,7 @@
 /**
  * A setting does something, or a warning says why not. The settings come from the specs, so new ones are tried too.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { conditionsOf, type ParamValue } from '../kernel/shared/params';
@@ -134,8 +134,7 @@ function busyNodes(scenario: Scenario): ScenarioNode[] {
   return [...reached(links, ['clients']), ...scalers].flatMap((name) => cardOf(scenario, name)?.nodes ?? []);
 }
 
-const sample = fc
-  .sample(drawings, { numRuns: 100, seed: 1 })
+const sample = (await fc.sample(drawings, { numRuns: 100, seed: 1 }))
   // Chance seldom puts a group behind a cache.
   .concat(draw('clients cache key-value clients>cache cache>store'))
   .filter((scenario) => warningsOf(kinds, scenario).length === 0)
@@ -250,7 +249,7 @@ describe.each([...new Set(PALETTE.map(({ kind }) => kind))])('a %s', { timeout: 
   });
 });
 
-it('a setting that is said to have no effect changes no figure', () => {
+it('a setting that is said to have no effect changes no figure', async () => {
   let tried = 0;
   const holds = (drawn: Scenario, which: number, first: number, ordeal: number): void => {
     const node = pick(busyNodes(drawn), which);
@@ -272,7 +271,7 @@ it('a setting that is said to have no effect changes no figure', () => {
     }
   };
   const number = fc.noBias(fc.nat(9999));
-  fc.assert(fc.property(drawings, number, number, number, holds), { numRuns, seed: 1 });
+  await fc.assert(fc.property(drawings, number, number, number, holds), { numRuns, seed: 1 });
   expect(tried).toBeGreaterThan(numRuns / 2);
 }, 3_600_000);
 

@@ -1,5 +1,5 @@
 /** Two laws of drawn systems, on random drawings: they start healthy, and a spare takes over. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { runSystem } from '../labs/testing/own-system';
@@ -37,7 +37,7 @@ function busy({ members }: DrawnCard, { mean }: Run, fromSec: number): number {
   return Math.max(...shares.filter((share) => !Number.isNaN(share)));
 }
 
-it('a drawing starts healthy, or the line has named the part that is too small', () => {
+it('a drawing starts healthy, or the line has named the part that is too small', async () => {
   let excused = 0;
   const holds = (scenario: Scenario): void => {
     const run = runSystem(scenario, 12);
@@ -48,7 +48,7 @@ it('a drawing starts healthy, or the line has named the part that is too small',
     expect(about, sketch(scenario)).toBe('overload');
     expect(named && busy(named, run, 6), sketch(scenario)).toBeGreaterThan(0.8);
   };
-  fc.assert(fc.property(drawings, holds), { numRuns, seed: 1 });
+  await fc.assert(fc.property(drawings, holds), { numRuns, seed: 1 });
   expect(excused).toBeLessThan(numRuns / 5);
 }, 3_600_000);
 
@@ -66,7 +66,7 @@ function isStorm(scenario: Scenario, run: Run): boolean {
     .some((card) => busy(card, run, 13) > 0.95 && arrived(card, run) > 1.3 * arrived(card, baseline));
 }
 
-it('a spare takes over', () => {
+it('a spare takes over', async () => {
   let [tried, excused] = [0, 0];
   const holds = (scenario: Scenario, which: number, member: number, fault: string): void => {
     const cards = cardsOf(scenario).filter(hasSpare);
@@ -81,7 +81,7 @@ it('a spare takes over', () => {
     expect(isStorm(scenario, run), `${input}: ${sketch(scenario)}`).toBe(true);
   };
   const faults = fc.constantFrom('crash', 'kill', 'pause');
-  fc.assert(fc.property(drawings, fc.nat(99), fc.nat(99), faults, holds), { numRuns, seed: 1 });
+  await fc.assert(fc.property(drawings, fc.nat(99), fc.nat(99), faults, holds), { numRuns, seed: 1 });
   expect(tried).toBeGreaterThan(numRuns / 2);
   expect(excused).toBeLessThan(tried / 20);
 }, 3_600_000);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cardOf, cardsOf, isManaged } from '../scenario/cards/cards';
 import { MANAGEABLE } from '../scenario/cards/palette';
@@ -34,8 +34,8 @@ describe('a managed service', () => {
     }
   });
 
-  it('is one node without a zone after the switch, in a file that opens again', () => {
-    fc.assert(
+  it('is one node without a zone after the switch, in a file that opens again', async () => {
+    await fc.assert(
       fc.property(drawings, (drawing) => {
         for (const { name, part } of cardsOf(drawing)) {
           const edit = setManaged(kinds, made(setZones(drawing, name, ['east'])), name, true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { runSystem } from '../labs/testing/own-system';
@@ -57,7 +57,7 @@ function drawn(all: number[][], begun = emptyScenario()): Scenario {
   }, begun);
 }
 
-it('random drawings can be saved and run, and somebody is answered in each that lacks nothing', () => {
+it('random drawings can be saved and run, and somebody is answered in each that lacks nothing', async () => {
   let ready = 0;
   const holds = (all: number[][]): void => {
     const [raw, whole] = [drawn(all), finished(drawn(all))];
@@ -70,11 +70,11 @@ it('random drawings can be saved and run, and somebody is answered in each that 
     ready++;
     expect(run.count('requests.completed')).toBeGreaterThan(0);
   };
-  fc.assert(fc.property(steps(30), holds), { numRuns });
+  await fc.assert(fc.property(steps(30), holds), { numRuns });
   expect(ready).toBeGreaterThan(numRuns / 2);
 }, 600_000);
 
-it('edits that join a run leave its past as it was', () => {
+it('edits that join a run leave its past as it was', async () => {
   let joins = 0;
   const holds = (first: number[][], later: number[][]): void => {
     const before = finished(drawn(first));
@@ -95,6 +95,6 @@ it('edits that join a run leave its past as it was', () => {
     expect(session.sim.hashHex()).toBe(runSystem(before, 1).session.sim.hashHex());
     session.sim.advance(2_000_000);
   };
-  fc.assert(fc.property(steps(16), steps(6), holds), { numRuns });
+  await fc.assert(fc.property(steps(16), steps(6), holds), { numRuns });
   expect(joins).toBeGreaterThan(numRuns / 5);
 }, 600_000);

@@ -1,5 +1,5 @@
 /** A cache and a queue with a standby, as the builder sets them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { runSystem } from '../labs/testing/own-system';
@@ -93,7 +93,7 @@ describe('a queue with a standby', () => {
     }
   });
 
-  it('loses no accepted message, whatever fails for a time', () => {
+  it('loses no accepted message, whatever fails for a time', async () => {
     const fault = fc
       .tuple(fc.nat(9000), fc.nat(4000), fc.constantFrom(...FAULTS, 'cut'), fc.constantFrom(1, 2, 3))
       .map(
@@ -109,11 +109,11 @@ describe('a queue with a standby', () => {
       );
     };
     const numRuns = isLong ? 500 : 25;
-    fc.assert(fc.property(fc.noBias(fc.array(fault, { maxLength: 6 })), holds), { numRuns, seed: 1 });
+    await fc.assert(fc.property(fc.noBias(fc.array(fault, { maxLength: 6 })), holds), { numRuns, seed: 1 });
   }, 600_000);
 });
 
-it('a standby takes over in random drawings, whoever calls it', () => {
+it('a standby takes over in random drawings, whoever calls it', async () => {
   const answered = (run: Run): number => 1 / (1 + failed(run, 13) / run.count('requests.completed', 13));
   const holds = (drawn: Scenario, fault: string): void => {
     const card = cardsOf(drawn).find(({ front }) => ['cache', 'queue'].includes(front.kind));
@@ -124,5 +124,5 @@ it('a standby takes over in random drawings, whoever calls it', () => {
     expect(answered(runSystem(scenario, 18, [`3s ${fault} ${primary.id}`]))).toBeGreaterThan(0.95);
   };
   const numRuns = isLong ? 200 : 20;
-  fc.assert(fc.property(drawings, fc.constantFrom(...FAULTS), holds), { numRuns, seed: 1 });
+  await fc.assert(fc.property(drawings, fc.constantFrom(...FAULTS), holds), { numRuns, seed: 1 });
 }, 600_000);

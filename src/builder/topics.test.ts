@@ -1,5 +1,5 @@
 /** A topic with partitions, a narrow window or a standby: runs against what can be worked out on paper. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { textOf } from '../run/shared/narration-parts';
@@ -59,14 +59,14 @@ describe('a topic with partitions', () => {
     expect(run.count('news.delivered')).toBe(run.count('news.published'));
   });
 
-  it('falls behind when the arithmetic says so, and the run names the same cause', () => {
+  it('falls behind when the arithmetic says so, and the run names the same cause', async () => {
     const sizes = fc.record({
       members: fc.integer({ min: 2, max: 5 }),
       partitions: fc.integer({ min: 0, max: 7 }),
       window: fc.constantFrom(2, 8, 64),
       keySkew: fc.constantFrom(0, 0.8, 1.2),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, ({ members, partitions, window, keySkew }) => {
         const system = pipeline(members, {
           'news.partitions': partitions,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { cardsOf, changed, type DrawnCard } from '../scenario/cards/cards';
@@ -15,7 +15,7 @@ const zonesOfMembers = (scenario: Scenario): string =>
     .members.map(({ zone }) => zone)
     .join('');
 
-it('a card stays spread round-robin, whatever its count becomes', () => {
+it('a card stays spread round-robin, whatever its count becomes', async () => {
   const parts = fc.constantFrom('service', 'cache', 'replica', 'shard', 'key-value', 'queue');
   const counts = fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 5 });
   const holds = (part: string, zoneCount: number, all: number[]): void => {
@@ -31,7 +31,7 @@ it('a card stays spread round-robin, whatever its count becomes', () => {
     expect(nodes.filter((node) => !members.includes(node) && node.zone)).toEqual([]);
     expect(checkScenario(JSON.parse(JSON.stringify(scenario)))).toEqual({ ok: true, value: scenario });
   };
-  fc.assert(fc.property(parts, fc.integer({ min: 2, max: 4 }), counts, holds), { seed: 1 });
+  await fc.assert(fc.property(parts, fc.integer({ min: 2, max: 4 }), counts, holds), { seed: 1 });
 });
 
 it('the members of a file, which are listed zone by zone, stay in all zones', () => {

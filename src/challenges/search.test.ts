@@ -20,7 +20,7 @@ it.each(CHALLENGES)(
   { timeout: 1_800_000 },
   async (challenge) => {
     expect(isSound(challenge, drawn(challenge))).toBe(true);
-    const played = search(challenge, DESIGNS, SEED);
+    const played = await search(challenge, DESIGNS, SEED);
     expect(played.length).toBeGreaterThanOrEqual(challenge.offers.length > 0 ? DESIGNS : 5);
     for (const { design, runs, holds } of played) {
       const shown = JSON.stringify(cardsOf(design).map(({ front, count }) => ({ count, ...front })));

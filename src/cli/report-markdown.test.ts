@@ -1,6 +1,6 @@
 // @quick
 /** Tests the Markdown of a report with a CommonMark parser, and its links with the reader of the command line. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { renderToStaticMarkup } from 'react-dom/server';
 import Markdown from 'react-markdown';
 import { expect, it } from 'vitest';
@@ -30,8 +30,8 @@ const typedTexts = fc
   .map((pieces) => pieces.join(''))
   .filter((text) => text.trim() !== '');
 
-it('keeps any text as text in a paragraph, a heading, a cell and a code block', () => {
-  fc.assert(
+it('keeps any text as text in a paragraph, a heading, a cell and a code block', async () => {
+  await fc.assert(
     fc.property(typedTexts, (text) => {
       const [escaped, line] = [escapeText(text), asHtml(text.replace(/\s+/g, ' ').trim())];
       expect(render(escaped)).toBe(`<p>${line}</p>`);
@@ -43,9 +43,9 @@ it('keeps any text as text in a paragraph, a heading, a cell and a code block', 
   );
 });
 
-it('links any address as it was typed, whatever stands around it', () => {
+it('links any address as it was typed, whatever stands around it', async () => {
   const paths = fc.string({ unit: fc.constantFrom(...'&#~_*$|=?/@.[]x'.split(''), '(y)') });
-  fc.assert(
+  await fc.assert(
     fc.property(typedTexts, paths, fc.constantFrom('', '.', '),', '”'), (text, path, end) => {
       const address = `https://wiki.example.org/${path}z`;
       const escaped = escapeText(`${text} (${address}${end} ${text}`);

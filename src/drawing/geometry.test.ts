@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   curvePath,
@@ -53,13 +53,13 @@ describe('the track of a link', () => {
     expect(at(1).y).toBeCloseTo(122, 6);
   });
 
-  it('is gone along at even speed', () => {
+  it('is gone along at even speed', async () => {
     // With space between the cards, a link has no sharp bends. In a sharp bend, the straight line between two
     // positions would be shorter than the way along the link.
     const roomy = cards.filter(
       ([, b]) => Math.abs(b.x) >= 300 || (Math.abs(b.x) < 176 && Math.abs(b.y) >= 300),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(roomy, ([a, b]) => {
         const track = trackOf(linkCurve(a, b), 0);
         const places = Array.from({ length: 41 }, (_, i) => pointOnTrack(track, i / 40, { x: 0, y: 0 }));
@@ -75,12 +75,12 @@ describe('the track of a link', () => {
     expect(trackOf(linkCurve(LEFT, RIGHT), 0).length).toBeGreaterThan(apart(at(0), at(1)));
   });
 
-  it('keeps messages that meet apart: each on its own right-hand side', () => {
+  it('keeps messages that meet apart: each on its own right-hand side', async () => {
     const there = at(0.5, 4, LEFT, card(476, 0));
     const back = at(0.5, 4, card(476, 0), LEFT);
     expect(there).toEqual({ x: 326, y: 66 });
     expect(back).toEqual({ x: 326, y: 58 });
-    fc.assert(
+    await fc.assert(
       fc.property(cards, fc.double({ min: 0, max: 1, noNaN: true }), ([a, b], share) => {
         expect(apart(at(share, 4, a, b), at(1 - share, 4, b, a))).toBeCloseTo(8, 0);
       }),

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
 import { buildModel } from '../scenario/model/build';
@@ -16,9 +16,9 @@ import { copyWorld } from './world';
 vi.setConfig({ testTimeout: 60_000 });
 
 describe('copies of a world', () => {
-  it('[K-P1] [K-P2] stay as they are, and go on to the same hash and world', () => {
+  it('[K-P1] [K-P2] stay as they are, and go on to the same hash and world', async () => {
     const times = fc.tuple(fc.nat(400), fc.nat(200));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), chatterInputs, times, (seed, inputs, [takenMs, laterMs]) => {
         const model = tinyModel(chatter(seed));
         const sim = new Simulation(model);

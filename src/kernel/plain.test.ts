@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { appendToLog, copyPlain, createLog, findNonPlainData, logItem, type AppendLog } from './plain';
 
@@ -37,8 +37,8 @@ function objectsIn(value: unknown, found = new Set<object>()): Set<object> {
 }
 
 describe('copyPlain', () => {
-  it('gives an equal tree that shares nothing that can change', () => {
-    fc.assert(
+  it('gives an equal tree that shares nothing that can change', async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         const copy = copyPlain(value);
         expect(copy).toStrictEqual(value);
@@ -120,13 +120,13 @@ describe('append-only log', () => {
     expect(checkpoint.items).not.toBe(log.items);
   });
 
-  it('keeps any number of branches apart, whatever they append', () => {
+  it('keeps any number of branches apart, whatever they append', async () => {
     const step = fc.record({
       branch: fc.nat(5),
       do: fc.constantFrom('append' as const, 'append' as const, 'fork' as const),
       amount: fc.nat(9),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
         const branches = [{ log: logOf(), twin: '' }];
         for (const { branch, do: what, amount } of steps) {
@@ -143,8 +143,8 @@ describe('append-only log', () => {
 });
 
 describe('findImpurities', () => {
-  it('finds nothing wrong with plain data', () => {
-    fc.assert(
+  it('finds nothing wrong with plain data', async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         expect(findNonPlainData(value)).toEqual([]);
       }),

@@ -5,7 +5,7 @@
  * - INV-5: the design of the event queue.
  * - INV-7: the design of the random streams.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Context } from './node/contract';
 import { NO_EVENT } from './events/queue';
@@ -92,8 +92,8 @@ describe('an event that cannot be handled', () => {
 });
 
 describe('time and order', () => {
-  it('[K-T1] [K-T2] GT INV-5: by time, then by scheduling; time is the event’s own', () => {
-    fc.assert(
+  it('[K-T1] [K-T2] GT INV-5: by time, then by scheduling; time is the event’s own', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(20), { maxLength: 60 }), (delays) => {
         const fired: [string, number][] = [];
         tinyRun({ nodes: { a: timers(delays, fired) } }, [], 1);
@@ -248,8 +248,8 @@ describe('one run', () => {
     return sim;
   };
 
-  it('[K-T5] GT INV-4: model, seed and inputs decide it', () => {
-    fc.assert(
+  it('[K-T5] GT INV-4: model, seed and inputs decide it', async () => {
+    await fc.assert(
       fc.property(fc.nat(), chatterInputs, (seed, inputs) => {
         const [one, other, third] = [seed, seed, seed + 1].map((start) => run(start, inputs));
         for (const sim of [one, other, third]) sim.advance(400 * MS);
@@ -261,7 +261,7 @@ describe('one run', () => {
     );
   });
 
-  it('[K-T4] GT INV-4: slices, steps and pauses change nothing', () => {
+  it('[K-T4] GT INV-4: slices, steps and pauses change nothing', async () => {
     const slices = fc.array(
       fc.oneof(
         fc.nat(60 * MS),
@@ -269,7 +269,7 @@ describe('one run', () => {
       ),
       { maxLength: 30 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), chatterInputs, slices, (seed, inputs, cuts) => {
         const whole = run(seed, inputs);
         whole.advance(400 * MS);
@@ -286,8 +286,8 @@ describe('one run', () => {
     );
   });
 
-  it('[K-T1] GT INV-5: time never goes back, whatever the faults', () => {
-    fc.assert(
+  it('[K-T1] GT INV-5: time never goes back, whatever the faults', async () => {
+    await fc.assert(
       fc.property(fc.nat(), chatterInputs, (seed, inputs) => {
         const sim = run(seed, inputs);
         let last = 0;

@@ -62,7 +62,7 @@ describe('the first difference of two runs', { timeout: 120_000 }, () => {
       const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
       if (!lesson) throw new Error('The lab has no lesson.');
       for (const change of changesOf(lesson))
-        for (const inputs of [faultOf(lesson), ...freePlays(lab, [0, 1], 1)]) {
+        for (const inputs of [faultOf(lesson), ...(await freePlays(lab, [0, 1], 1))]) {
           const sessions = sessionsOf(lab, lesson.opening ?? {}, change, inputs);
           const divergence = divergenceOf(sessions);
           const where = `${JSON.stringify(change)} ${inputs.join('; ')}`;

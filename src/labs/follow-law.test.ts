@@ -1,5 +1,5 @@
 /** In every lab that can send a request, under random faults: its hops equal the trace, and its parts its latency. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LostMessage, Message, Status } from '../kernel/network/message';
 import { formatSentRequest, SEND_REQUEST } from '../kernel/shared/sent-request';
@@ -122,8 +122,8 @@ const labs = await Promise.all(testedLabs.map(({ id }) => openLab(id)));
 describe('a sent request under random faults', () => {
   it.each(labs.filter(({ lab }) => clientsOf(sessionOf(lab)).length > 0))(
     'is followed truly in $id',
-    ({ lab }) => {
-      for (const { id, request, faults } of plays(sessionOf(lab)))
+    async ({ lab }) => {
+      for (const { id, request, faults } of await plays(sessionOf(lab)))
         checkPlay(lab, [
           ...faults,
           // Only an earlier payment can be repeated.

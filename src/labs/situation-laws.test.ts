@@ -161,7 +161,7 @@ describe.each(labs)('the numbers of $id', ({ id: labId, lab, lesson }) => {
           label,
         ).toEqual(cells.map(({ mark }) => mark));
     };
-    for (const [draw, changes] of drawnChanges(describedLab(lab, lesson), DRAWS, 1).entries())
+    for (const [draw, changes] of (await drawnChanges(describedLab(lab, lesson), DRAWS, 1)).entries())
       check(changes, draw % templates.length);
     await annotate(`${labId}: ${counts.notices} of ${counts.columns} drawn columns have a notice`);
     // A notice is the last resort.

@@ -1,5 +1,5 @@
 /** Wherever narration or report says that it is over, the future of that run agrees: on random labs and drawings. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { drawings, pick, sketch } from '../builder/testing/random';
 import { isLong } from '../kernel/testing/effort';
@@ -44,10 +44,10 @@ const lightDrawings = drawings
   .map((drawing) => withRare(drawing, 'all', 15));
 
 const cases = [
-  ...fc
-    .sample(fc.tuple(lightDrawings, numbers), { numRuns: 6 * TIMES, seed: 1 })
-    .map(([drawing, picks]) => ({ name: sketch(drawing), open: () => Promise.resolve(drawing), picks })),
-  ...fc.sample(numbers, { numRuns: 4 * TIMES, seed: 1 }).map((picks) => {
+  ...(await fc.sample(fc.tuple(lightDrawings, numbers), { numRuns: 6 * TIMES, seed: 1 })).map(
+    ([drawing, picks]) => ({ name: sketch(drawing), open: () => Promise.resolve(drawing), picks }),
+  ),
+  ...(await fc.sample(numbers, { numRuns: 4 * TIMES, seed: 1 })).map((picks) => {
     const { id } = pick(labEntries, picks[4]);
     return { name: id, open: async () => ((await loadLab(id)) ?? expect.fail(id)).scenario, picks };
   }),

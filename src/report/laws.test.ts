@@ -1,6 +1,6 @@
 // @slow
 /** The laws of a report, on random drawings. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { cardOf, cardsOf, namesOf, type DrawnCard } from '../scenario/cards/cards';
@@ -165,7 +165,7 @@ function checkAdvice(scenario: Scenario, report: Report, { mends: fixes }: FixSe
   }
 }
 
-for (const [nth, scenario] of fc.sample(drawings, { numRuns, seed: 1 }).entries()) {
+for (const [nth, scenario] of (await fc.sample(drawings, { numRuns, seed: 1 })).entries()) {
   describe(`drawing ${nth}: ${sketch(scenario)}`, { timeout }, () => {
     let report: Report;
     let fixSearch: FixSearch;

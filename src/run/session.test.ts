@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { parseInput } from '../scenario/text/read-input';
 import { US_PER_S } from '../kernel/shared/time';
@@ -54,7 +54,7 @@ describe.each(scenarios)('one run: %s', (_name, open) => {
     expect(momentOf(session)).toStrictEqual(end);
   });
 
-  it('whatever is sought in between, by time or by event, and from there to the end', () => {
+  it('whatever is sought in between, by time or by event, and from there to the end', async () => {
     const there = open();
     const jump = fc.oneof(
       fc.nat(END_US).map((us) => ({ us })),
@@ -62,7 +62,7 @@ describe.each(scenarios)('one run: %s', (_name, open) => {
       fc.integer({ min: 1, max: 30 }).map((steps) => ({ steps })),
       fc.integer({ min: 1, max: 3 }).map((back) => ({ back })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(jump, { maxLength: 6 }), (jumps) => {
         for (const to of jumps) {
           if ('us' in to) {
@@ -186,8 +186,8 @@ describe('acting', () => {
     ['quiet', quiet],
   ] as const)(
     'a run is a function of scenario, seed and log, whatever was done to get there: %s',
-    (_name, scenario) => {
-      fc.assert(
+    async (_name, scenario) => {
+      await fc.assert(
         fc.property(moves, (list) => {
           const session = openSession(scenario, { stepMs: 25 });
           const acts =

@@ -1,5 +1,5 @@
 /** The law of the forecast: it equals the run after release. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/shared/time';
@@ -52,11 +52,11 @@ const CASES = [
   { name: 'in the past at the old value, where they stay', isPast: true, isChanged: false },
 ];
 
-describe.each(await labsForLaws())('the forecast in $id', ({ lab }) => {
-  const plays = freePlays(lab, [1, HEAD_SEC], CASES.length);
+describe.each(await labsForLaws())('the forecast in $id', async ({ lab }) => {
+  const plays = await freePlays(lab, [1, HEAD_SEC], CASES.length);
   const act = fc.constantFrom(...settingsOf(lab));
   const pastUs = fc.noBias(fc.integer({ min: US_PER_S, max: (HEAD_SEC - 1) * US_PER_S }));
-  const holds = fc.sample(
+  const holds = await fc.sample(
     fc.record({ passed: act, last: fc.array(act, { minLength: 1, maxLength: 2 }), pastUs }),
     { seed: 56, numRuns: CASES.length },
   );

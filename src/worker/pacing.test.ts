@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { chainActs } from '../run/testing/sessions';
 import { chainSpec, rigWithRun, type Rig } from './testing/rig';
@@ -241,7 +241,7 @@ describe('the trace hash', () => {
     await whole.ask('runUntil', { us: END_US });
     const { traceHash, events } = await whole.ask('summary', {});
     expect(events).toBeGreaterThan(1000);
-    const property = fc.asyncProperty(fc.array(request, { maxLength: 12 }), async (requests) => {
+    const property = fc.property(fc.array(request, { maxLength: 12 }), async (requests) => {
       const rig = await rigWithRun();
       for (const one of requests) {
         if ('speed' in one) rig.tick(one.elapsedMs, one.speed);
@@ -258,7 +258,7 @@ describe('the trace hash', () => {
   });
 
   it('is the same after a replay of what was done, at one go @slow', async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(fc.tuple(chainActs, fc.integer({ min: 1, max: 80 })), { minLength: 1, maxLength: 6 }),
       async (acts) => {
         const rig = await rigWithRun();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MomentFacts } from '../protocol/messages';
 import { chain, chainActs } from '../run/testing/sessions';
@@ -45,7 +45,7 @@ const requests = fc.array(
 describe('a moment', () => {
   it('whatever was done before, is the same in another worker: hash, place and branches', async () => {
     await fc.assert(
-      fc.asyncProperty(requests, async (done) => {
+      fc.property(requests, async (done) => {
         const rig = await rigWithRun();
         await rig.ask('runUntil', { us: 1_500_000 });
         for (const request of done) await rig.reply(request);
@@ -78,7 +78,7 @@ describe('a moment', () => {
       return { ...rest, knobs: {}, seed: 3, us: 500_000, log: { ...log, branches } };
     });
     await fc.assert(
-      fc.asyncProperty(early, async (moment) => {
+      fc.property(early, async (moment) => {
         const rig = await opened(moment);
         await rig.ask('runUntil', { us: 2_000_000 });
         expect((await rig.ask('moment', {})).hash).toMatch(/^[0-9a-f]{16}$/);

@@ -20,8 +20,11 @@ function summariesOf(run: HostedRun): Record<string, SummaryView> {
   return summaries;
 }
 
-describe.each(await labsForLaws())('$id', ({ lab }) => {
-  const plays = freePlays(lab, [1, 4], 2).map((inputs, i) => ({ inputs, step: i === 0 ? null : SHORT }));
+describe.each(await labsForLaws())('$id', async ({ lab }) => {
+  const plays = (await freePlays(lab, [1, 4], 2)).map((inputs, i) => ({
+    inputs,
+    step: i === 0 ? null : SHORT,
+  }));
 
   it.each(plays)(
     'has the same cards in two identical runs, equal to the charts: $inputs',

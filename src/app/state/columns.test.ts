@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { TOOLS } from './tools';
 import { arrangeColumns } from './columns';
 
-it('places each open tool once, and hides the charts only for Code', () => {
-  assert(
+it('places each open tool once, and hides the charts only for Code', async () => {
+  await assert(
     property(
       shuffledSubarray([...TOOLS]),
       integer({ min: 900, max: 3840 }),

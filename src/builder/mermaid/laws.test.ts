@@ -1,6 +1,6 @@
 // @slow
 /** The laws of imports, on random flowcharts and random drawings. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { runSystem } from '../../labs/testing/own-system';
@@ -57,7 +57,7 @@ const readLines = (lines: readonly Line[]): Imported =>
 
 it(
   'an import starts healthy: 99 % are answered in full, and no backlog grows',
-  () => {
+  async () => {
     const law = fc.property(flowcharts, (lines) => {
       const { scenario } = readLines(lines);
       const run = runSystem(scenario, 12);
@@ -68,14 +68,14 @@ it(
         if (backlog) expect(run.mean(`${id}.${backlog}`, 8, 12), id).toBeLessThan(5);
       }
     });
-    fc.assert(law, RUNS);
+    await fc.assert(law, RUNS);
   },
   LONG_MS,
 );
 
 it(
   'each box has a row, and each arrow is a link or has a row',
-  () => {
+  async () => {
     const law = fc.property(flowcharts, (lines) => {
       const { scenario, rows } = readLines(lines);
       const rowAt = new Map(rows.map((row) => [row.key, row]));
@@ -94,14 +94,14 @@ it(
         expect(isLink || rowAt.has(arrowKey(one)), one.text).toBe(true);
       }
     });
-    fc.assert(law, RUNS);
+    await fc.assert(law, RUNS);
   },
   LONG_MS,
 );
 
 it(
   'the order of the lines does not change what a box becomes',
-  () => {
+  async () => {
     const boxesOf = (lines: readonly Line[]): string[] =>
       readLines(lines)
         .rows.filter(({ key }) => /^n\d+$/.test(key))
@@ -110,14 +110,14 @@ it(
     const law = fc.property(flowcharts, (lines) => {
       expect(boxesOf(lines.toReversed())).toEqual(boxesOf(lines));
     });
-    fc.assert(law, RUNS);
+    await fc.assert(law, RUNS);
   },
   LONG_MS,
 );
 
 it(
   'the ids of the boxes change nothing',
-  () => {
+  async () => {
     const tableOf = (lines: readonly Line[]) =>
       readLines(lines).rows.map(({ yours, becomes, count, because }) => [yours, becomes, count, because]);
     const law = fc.property(flowcharts, (lines) => {
@@ -132,14 +132,14 @@ it(
       }));
       expect(tableOf(renamed)).toEqual(tableOf(all));
     });
-    fc.assert(law, RUNS);
+    await fc.assert(law, RUNS);
   },
   LONG_MS,
 );
 
 it(
   'export and import give the same parts and links',
-  () => {
+  async () => {
     const shapeOf = (scenario: Scenario) => ({
       parts: cardsOf(scenario).map(({ name, part, count }) => [name, part?.id, count]),
       managed: cardsOf(scenario).map(isManaged),
@@ -149,7 +149,7 @@ it(
     const law = fc.property(fc.oneof(drawings, imports), (scenario) => {
       expect(shapeOf(read(toMermaid(kinds, scenario)).scenario)).toEqual(shapeOf(scenario));
     });
-    fc.assert(law, RUNS);
+    await fc.assert(law, RUNS);
   },
   LONG_MS,
 );

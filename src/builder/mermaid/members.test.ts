@@ -1,5 +1,5 @@
 /** Boxes that belong together: numbered siblings, and the servers of a consensus cluster. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { runSystem } from '../../labs/testing/own-system';
@@ -46,7 +46,7 @@ describe('a product that looks like a numbered name', () => {
     expect(partsIn(body)).toBe(parts);
   });
 
-  it('is imported like the same series with letters that name no product', () => {
+  it('is imported like the same series with letters that name no product', async () => {
     const products = fc.constantFrom('S3', 'R2', 'D1', 'H2', 'EC2', 'K6', 'F5', 'WSO2', 'ESP32');
     const forms = fc.constantFrom('@#', 'n#[@#]', '@#[@#]', 'n#[@-#]', 'n#["@#<br>10.0.0.#"]', '@#[Node #]');
     const places = fc.constantFrom(
@@ -68,7 +68,7 @@ describe('a product that looks like a numbered name', () => {
       });
       expect(ours).toBe(plain);
     });
-    fc.assert(law, RUNS);
+    await fc.assert(law, RUNS);
   }, 600_000);
 });
 
@@ -122,7 +122,7 @@ describe('a number inside a name', () => {
     expect(parts.match(/service \d/g)).toEqual(['service 1', 'service 1']);
   });
 
-  it('makes the same groups wherever it stands', () => {
+  it('makes the same groups wherever it stands', async () => {
     const word = fc.stringMatching(/^Z[aeiou][bdfgklmprt][aeiou][bfgkpt]$/);
     const names = fc.record({
       words: fc.tuple(word, word, fc.constantFrom('service', 'worker', 'cache', 'DB')),
@@ -140,7 +140,7 @@ describe('a number inside a name', () => {
       });
       expect(inner).toEqual([last, last, last]);
     });
-    fc.assert(law, RUNS);
+    await fc.assert(law, RUNS);
   }, 600_000);
 
   it('makes one group behind a work queue, which writes once for each job', () => {
@@ -206,7 +206,7 @@ describe('a consensus cluster', () => {
     expect(run.count('errorsPerSec', 15, 20)).toBe(0);
   });
 
-  it('is one store with as many replicas as it has boxes, however it is drawn', () => {
+  it('is one store with as many replicas as it has boxes, however it is drawn', async () => {
     const drawings = fc.record({
       size: fc.integer({ min: 3, max: 7 }),
       protocol: fc.constantFrom('Raft', 'raft', 'Paxos', 'Multi-Paxos', 'Zab', 'ZAB', 'consensus'),
@@ -243,7 +243,7 @@ describe('a consensus cluster', () => {
       const body = place === 'title' ? `subgraph c[${protocol} group]; ${inner}; end` : inner;
       expect(partsIn(`api --> n1; ${body}`)).toBe(`replica ${size}`);
     });
-    fc.assert(law, RUNS);
+    await fc.assert(law, RUNS);
   }, 600_000);
 });
 

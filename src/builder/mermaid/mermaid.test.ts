@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
@@ -120,7 +120,7 @@ describe('reading', () => {
     expect(() => read(text)).toThrow(says);
   });
 
-  it('any boxes and arrows give a valid system or a sentence', () => {
+  it('any boxes and arrows give a valid system or a sentence', async () => {
     const box = fc.constantFrom(
       ...'users cron lb cdn api api2 worker cache db db2 shard1 shard2 queue kafka autoscaler constructor 商店 a[" end'.split(
         ' ',
@@ -130,7 +130,7 @@ describe('reading', () => {
       const text = `graph LR\n${arrows.map((ends) => ends.join(' --> ')).join('\n')}`;
       if (fromMermaid(builtIn, text).ok) arrivals(read(text).scenario);
     });
-    fc.assert(law, { seed: 1, numRuns: 100 });
+    await fc.assert(law, { seed: 1, numRuns: 100 });
   });
 });
 
@@ -287,7 +287,7 @@ describe('writing', () => {
     expect([partsOf(again), linksOf(again)]).toEqual([partsOf(scenario), linksOf(scenario)]);
   });
 
-  it('a title is a string of YAML, and is read again @slow', () => {
+  it('a title is a string of YAML, and is read again @slow', async () => {
     const { scenario } = read(SHOP);
     expect(toMermaid(builtIn, { ...scenario, title: "Bob's shop: 100% #1" })).toContain(
       `title: "Bob's shop: 100% #1"\n`,
@@ -302,7 +302,7 @@ describe('writing', () => {
       expect(JSON.parse(text.split('\n')[1].replace('title: ', ''))).toBe(title);
       expect(read(text).scenario.title).toBe(title);
     });
-    fc.assert(law, { seed: 1, numRuns: 200 });
+    await fc.assert(law, { seed: 1, numRuns: 200 });
   });
 
   it('the title of an older export is read with its entities', () => {

@@ -1,5 +1,5 @@
 /** An import assumes no redundancy in silence. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { runSystem } from '../../labs/testing/own-system';
@@ -163,14 +163,14 @@ function expectNoRedundancy(body: string): void {
   expect(redundancyIn(body)).toBe('');
 }
 
-it('finds none in a random name with a role', () => {
+it('finds none in a random name with a role', async () => {
   const law = fc.property(callers, names, roles, (caller, name, role) => {
     expectNoRedundancy(`${caller} x[${name} ${role}]`);
   });
-  fc.assert(law, RUNS);
+  await fc.assert(law, RUNS);
 }, 60_000);
 
-it('finds none in names that differ in a number with a unit, wherever it stands', () => {
+it('finds none in names that differ in a number with a unit, wherever it stands', async () => {
   const numbers = fc.uniqueArray(fc.oneof(fc.nat(3), fc.nat(2000)), { minLength: 2, maxLength: 3 });
   const units = fc.oneof(
     fc.constantFrom('p', 'k', 's', ' s', ' h', '%', ' MB'),
@@ -189,5 +189,5 @@ it('finds none in names that differ in a number with a unit, wherever it stands'
       expectNoRedundancy(`${caller} ${boxes.join(' & ')}`);
     },
   );
-  fc.assert(law, RUNS);
+  await fc.assert(law, RUNS);
 }, 60_000);

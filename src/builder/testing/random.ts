@@ -1,5 +1,5 @@
 /** Random drawings for the laws of own systems: made by the edits of the builder, with the values of the palette. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import { emptyScenario, type Scenario } from '../../scenario/system/types';
 import { add } from '../add';

@@ -1,5 +1,5 @@
 /** Plays against the judge: random and greedy edits of the start, the reference and the tempting designs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { costOf } from '../../builder/cost';
 import { breachOf } from '../../builder/limits';
 import { finished, pick } from '../../builder/testing/random';
@@ -50,8 +50,10 @@ function edited(challenge: Challenge, design: Scenario, choose: Choose, move = c
 }
 
 /** Different designs that keep the budget and the rules. A challenge with few settings may have fewer than `count`. */
-export function search(challenge: Challenge, count: number, seed: number): Played[] {
-  const numbers = fc.sample(fc.noBias(fc.infiniteStream(fc.nat(999_999))), { seed, numRuns: 1 })[0];
+export async function search(challenge: Challenge, count: number, seed: number): Promise<Played[]> {
+  const numbers = (
+    await fc.sample(fc.noBias(fc.iterator(fc.nat(999_999), { minLength: Infinity })), { seed, numRuns: 1 })
+  )[0];
   const choose: Choose = (all) => pick(all, Number(numbers.next().value));
   const [start, ...known] = [{}, challenge.reference, ...Object.values(TEMPTING[challenge.id])].map(
     (sketch) => drawn(challenge, sketch),

@@ -1,5 +1,5 @@
 /** Curves of made-up lines. `labs/curves.test.ts` has those of the labs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
 import { openLab } from '../../labs/testing/open-lab';
@@ -167,8 +167,8 @@ describe('the sentence', () => {
   });
 
   /** Three equal lines, and noise of up to 30 % in each run. */
-  it('hardly ever finds a change in noise, and the true one despite it', () => {
-    const noises = fc.sample(fc.array(fc.noBias(fc.nat(600)), { minLength: 1200, maxLength: 1200 }), {
+  it('hardly ever finds a change in noise, and the true one despite it', async () => {
+    const noises = await fc.sample(fc.array(fc.noBias(fc.nat(600)), { minLength: 1200, maxLength: 1200 }), {
       seed: 1,
       numRuns: 100,
     });
@@ -198,10 +198,10 @@ it('keeps its other values when the marker moves', () => {
   expect(valuesWith(44).filter((value) => value !== 44)).toEqual(valuesWith(40));
 });
 
-it('spreads round values over any range, with both ends', () => {
+it('spreads round values over any range, with both ends', async () => {
   expect(spreadValues(scaleOf([0.05, 1], false), 7, false)).toEqual([0.05, 0.2, 0.4, 0.5, 0.7, 0.85, 1]);
   expect(spreadValues(scaleOf([1, 3], false), 7, true)).toEqual([1, 2, 3]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: -3, max: 6 }),
       fc.integer({ min: 2, max: 1e6 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
 import { openLab } from '../../labs/testing/open-lab';
@@ -128,10 +128,10 @@ describe('a column', async () => {
   const seeded = (...values: number[]) => values.map((measured) => ({ measured }));
   const rejections = [{ id: 'i1', reason: 'It is absent.', isHarmless: false }];
 
-  it('never has a best or worst cell that one without its mark passes in the mean, nor a best one in two groups', () => {
+  it('never has a best or worst cell that one without its mark passes in the mean, nor a best one in two groups', async () => {
     const row = fc.array(fc.oneof(fc.nat(10), fc.nat(600)), { minLength: 5, maxLength: 5 });
-    fc.assert(
-      fc.property(row, row, row, (...rows) => {
+    await fc.assert(
+      fc.property(fc.tuple(row, row, row), (rows) => {
         const { cells } = columnWith(rows.map((values) => seeded(...values)));
         for (const { mark, mean, split } of cells) {
           const plain = cells.filter((other) => other.mark !== mark).map((other) => other.mean);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatNumber, readNumber, steppedNumber } from './numbers';
 
@@ -48,9 +48,9 @@ it.each(Object.values(RANGES))(
   },
 );
 
-it('answers any text with a value in the range, or with one sentence that names the range', () => {
+it('answers any text with a value in the range, or with one sentence that names the range', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'0123456789 .,%-msex×/∞'.split('')), maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...Object.values(RANGES)), text, (range, typed) => {
       const read = readNumber(range, typed, { shown: range.to });
       if (read.ok) expect(read.value >= range.from && read.value <= range.to).toBe(true);

@@ -22,7 +22,7 @@ function rescalesOf(rows: readonly ShownRow[]) {
   );
 }
 
-describe.each(everyNth(labs, 4))('the axes of $id', (one) => {
+describe.each(everyNth(labs, 4))('the axes of $id', async (one) => {
   const { lab, lesson } = one;
 
   it.runIf(lesson).each([0, 1, 2])('are fixed from the press of step %i to its outcome', (index) => {
@@ -31,7 +31,7 @@ describe.each(everyNth(labs, 4))('the axes of $id', (one) => {
     expectWithinAxes(rows);
   });
 
-  it.each(freePlays(lab, [2, 5], 1).map((inputs) => ({ inputs })))(
+  it.each((await freePlays(lab, [2, 5], 1)).map((inputs) => ({ inputs })))(
     'grow at least threefold, and do not swing, after $inputs',
     ({ inputs }) => {
       const rows = playFreely(one, inputs, 30_000_000, 1);

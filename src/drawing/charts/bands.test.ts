@@ -1,5 +1,5 @@
 /** Laws of the labels of inputs: they are words, name only what is drawn, and stay legible in a chart. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry';
 import { ACTION_NAMES, actionSpec, type ActionSpec, type Input } from '../../kernel/shared/input';
@@ -151,7 +151,7 @@ it.each(testedLabs.map(({ id }) => id))('labels in %s are words, and name only w
   const unnamed = hidden.filter(
     (node) => node.isSource || nodes.every((other) => other === node || other.kind !== node.kind),
   );
-  for (const inputs of fc.sample(fc.array(anyInput(naming), { minLength: 4 }), {
+  for (const inputs of await fc.sample(fc.array(anyInput(naming), { minLength: 4 }), {
     seed: 58,
     numRuns: isLong ? 600 : 30,
   }))
@@ -203,8 +203,8 @@ describe('in a chart', () => {
   it.each([
     ['of lines', plain],
     ['of lanes', { ...plain, formatTop: () => '', notes: [] }],
-  ])('%s, no label is covered or crossed, and the last two faults have one', (_, chart) => {
-    fc.assert(
+  ])('%s, no label is covered or crossed, and the last two faults have one', async (_, chart) => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(time, verb), { maxLength: 9 }), (acts) => {
         const faults = acts
           .toSorted(([a], [b]) => a - b)

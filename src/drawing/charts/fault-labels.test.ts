@@ -1,5 +1,5 @@
 /** The labels of faults on the charts, after random faults in the labs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry';
 import { freePlays } from '../../labs/testing/free-play';
@@ -64,7 +64,7 @@ it('gives two close faults a label each, which touches its line', () => {
   }
 });
 
-it('keeps the labels of any faults in order, apart and within their room', () => {
+it('keeps the labels of any faults in order, apart and within their room', async () => {
   const fault = fc.record({
     words: fc.constantFrom('Heal', 'Crash s1', 'Slow database ×10', 'Partition s1 and s2 from s3'),
     brief: fc.constantFrom(undefined, 'Cut'),
@@ -76,7 +76,7 @@ it('keeps the labels of any faults in order, apart and within their room', () =>
     width: fc.integer({ min: 60, max: 900 }),
     fontSize: fc.integer({ min: 12, max: 18 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fault, { minLength: 1, maxLength: 8 }),
       room,
@@ -99,8 +99,8 @@ it('keeps the labels of any faults in order, apart and within their room', () =>
   );
 });
 
-describe.each(everyNth(labs, 4, 2))('the labels of faults in $id', ({ lab, lesson }) => {
-  it.each(freePlays(lab, [1, 4], isLong ? 6 : 2).map((inputs) => ({ inputs })))(
+describe.each(everyNth(labs, 4, 2))('the labels of faults in $id', async ({ lab, lesson }) => {
+  it.each((await freePlays(lab, [1, 4], isLong ? 6 : 2)).map((inputs) => ({ inputs })))(
     'stand above the plot, clear of each other, after $inputs',
     ({ inputs }) => {
       const session = sessionOf(lab, { inputs, knobs: lesson?.opening });

@@ -133,8 +133,8 @@ function expectQuotedFromCharts({ first, more, signals }: Row, session: Session,
   }
 }
 
-describe.each(labs)('the charts of $id', ({ lab, lesson: ownLesson }) => {
-  it.each(freePlays(lab, [2, 5], isLong ? 4 : 1).map((inputs) => ({ inputs })))(
+describe.each(labs)('the charts of $id', async ({ lab, lesson: ownLesson }) => {
+  it.each((await freePlays(lab, [2, 5], isLong ? 4 : 1)).map((inputs) => ({ inputs })))(
     'stay calm and agree after $inputs',
     ({ inputs }) => {
       const session = sessionOf(lab, { inputs, knobs: ownLesson?.opening });

@@ -76,8 +76,8 @@ function flawsOf(chart: Chart, frame: Frame, size: (typeof SIZES)[number], names
   ].map((flaw) => `${chart.id} at ${size.width} px: ${flaw}`);
 }
 
-describe.each(labs)('the labels in the charts of $id', ({ lab, lesson }) => {
-  it.each(freePlays(lab, [2, 7], isLong ? 6 : 1).map((inputs) => ({ inputs })))(
+describe.each(labs)('the labels in the charts of $id', async ({ lab, lesson }) => {
+  it.each((await freePlays(lab, [2, 7], isLong ? 6 : 1)).map((inputs) => ({ inputs })))(
     'keep clear after $inputs',
     ({ inputs }) => {
       const session = sessionOf(lab, { inputs, knobs: lesson?.opening });

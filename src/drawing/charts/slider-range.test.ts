@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Mark } from '../../protocol/messages';
 import { rangeOf, stepOf, thinMarks } from './slider-range';
@@ -11,8 +11,8 @@ describe('what the timeline shows', () => {
     expect(rangeOf(19 * SECOND_US)).toBe(20 * SECOND_US);
   });
 
-  it('is always a little more than has been run, and never mostly empty', () => {
-    fc.assert(
+  it('is always a little more than has been run, and never mostly empty', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 20 * SECOND_US, max: 1e13 }), (headUs) => {
         expect(rangeOf(headUs)).toBeGreaterThanOrEqual(headUs * 1.02);
         expect(rangeOf(headUs)).toBeLessThan(headUs * 1.02 * 1.5);

@@ -74,7 +74,7 @@ function expectNoQuickReturn(rows: readonly ShownRow[]): void {
       expect(subjects.slice(0, i).filter((one) => one.key === key && ms - one.ms < 10_000)).toEqual([]);
 }
 
-describe.each(everyNth(labs, 4, 1))('the headlines of $id', (one) => {
+describe.each(everyNth(labs, 4, 1))('the headlines of $id', async (one) => {
   const { lab, lesson } = one;
 
   it.runIf(lesson).each([0, 1, 2])(
@@ -87,7 +87,7 @@ describe.each(everyNth(labs, 4, 1))('the headlines of $id', (one) => {
     },
   );
 
-  it.each(freePlays(lab, [2, 5], 2).map((inputs, i) => ({ inputs, speed: 1 + 3 * i })))(
+  it.each((await freePlays(lab, [2, 5], 2)).map((inputs, i) => ({ inputs, speed: 1 + 3 * i })))(
     'change at most once a second at speed $speed after $inputs',
     ({ inputs, speed }) => {
       const rows = playFreely(one, inputs, 25_000_000, speed);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { boxesOverlap, type Point } from '../geometry';
 import { containsBox, containsPoint, inflateBox } from '../layout/boxes';
@@ -27,8 +27,8 @@ function pointsOf({ x1, y1, x2, y2 }: Line): Point[] {
 
 const lengthOf = ({ x1, y1, x2, y2 }: Line): number => Math.hypot(x2 - x1, y2 - y1);
 
-it('interrupts the line of a partition at each obstacle, and nowhere else', () => {
-  fc.assert(
+it('interrupts the line of a partition at each obstacle, and nowhere else', async () => {
+  await fc.assert(
     fc.property(
       lines.filter((line) => lengthOf(line) > 10),
       obstacles,
@@ -49,8 +49,8 @@ it('interrupts the line of a partition at each obstacle, and nowhere else', () =
   );
 });
 
-it('puts the label of a partition inside the area, and on no obstacle', () => {
-  fc.assert(
+it('puts the label of a partition inside the area, and on no obstacle', async () => {
+  await fc.assert(
     fc.property(lines, obstacles, (line, boxes) => {
       const label = placePartitionLabel(line, AREA, boxes, []);
       fc.pre(label !== null);

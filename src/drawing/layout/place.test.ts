@@ -4,7 +4,7 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../labs/index';
 import { loadKinds, nodeKinds } from '../../nodes/index';
@@ -252,8 +252,8 @@ describe('any system', () => {
     }),
   );
 
-  it.each(rooms)('has no two cards over one another at %s', (_name, room) => {
-    fc.assert(
+  it.each(rooms)('has no two cards over one another at %s', async (_name, room) => {
+    await fc.assert(
       fc.property(systems, ({ places, groups, ends }) => {
         const nodes = places.map((at, i): DiagramNode => ({
           id: `n${i}`,

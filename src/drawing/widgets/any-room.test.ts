@@ -1,5 +1,5 @@
 /** Panels leave the diagram any width. It may then pan, but the words of its cards stay legible. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isInSample, isLong } from '../../kernel/testing/effort';
 import { loadLesson } from '../../labs/lessons';
@@ -22,7 +22,7 @@ const rows = fc.record({
   height: fc.constant(320),
   isPhone: fc.constant(true),
 });
-const ROOMS = fc.sample(fc.oneof(columns, rows), { seed: 1, numRuns: isLong ? 200 : 40 });
+const ROOMS = await fc.sample(fc.oneof(columns, rows), { seed: 1, numRuns: isLong ? 200 : 40 });
 
 it.each(testedLabs.map(({ id }) => id).filter((id) => isInSample(id, IN_CI)))(
   'the cards of %s hold their words in any room',

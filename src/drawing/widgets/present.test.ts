@@ -1,5 +1,5 @@
 /** After faults that no lab invites, every card and arrow of every lab still shows the present. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isInSample, isLong } from '../../kernel/testing/effort';
 import { US_PER_S } from '../../kernel/shared/time';
@@ -32,7 +32,7 @@ const labs = await Promise.all(
 );
 
 /** Each play takes down one node, cuts off another, and has a spike. The nodes are those in `shown`. */
-function playsOf({ scenario }: Lab, shown: readonly string[]): string[][] {
+function playsOf({ scenario }: Lab, shown: readonly string[]): Promise<string[][]> {
   const present = scenario.nodes.filter((node) => node.present !== false);
   const ids = present.filter(({ id, group }) => shown.includes(id) || shown.includes(group ?? id));
   const clients = present.filter(({ kind }) => nodeKinds.get(kind)?.isSource);
@@ -130,7 +130,7 @@ describe.each(labs)('the cards of the lab $id', ({ lab, lesson }) => {
     const everyNode = lab.scenario.nodes.map(({ id }): OpenedCard => ({ id }));
     const opened = opening?.opened ?? everyNode;
     const flaws = new Set<string>();
-    for (const inputs of playsOf(lab, opening?.cards ?? everyNode.map(({ id }) => id))) {
+    for (const inputs of await playsOf(lab, opening?.cards ?? everyNode.map(({ id }) => id))) {
       const session = sessionOf(lab, { inputs, knobs: lesson?.opening });
       for (const sec of LOOKS_SEC) {
         session.advance(Math.round(sec * lab.scenario.pace * US_PER_S));

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Context } from '../node/contract';
 import type { CallEnd } from '../network/message';
@@ -12,7 +12,7 @@ import { at, during, MS, nodeIn, type PlannedAction } from '../testing/tiny';
 const DAYS: PolicyDecision = { do: 'pass', giveUpAfterUs: 9e9 };
 
 describe('outcomes', () => {
-  it('[K-C1] [K-C2] one for each call, whatever becomes of it, and never within the call', () => {
+  it('[K-C1] [K-C2] one for each call, whatever becomes of it, and never within the call', async () => {
     const task = fc.record({
       ends: fc.constantFrom('completed', 'degraded', 'failed', 'rejected', 'never'),
       tookMs: fc.nat(30),
@@ -24,7 +24,7 @@ describe('outcomes', () => {
       [at(5, 'loss', 'a<->b', 0.4)],
       [during(20, 60, 'cut', 'b->a')],
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(100), task), { maxLength: 20 }), faults, (calls, inputs) => {
         const made: number[] = [];
         const ended: CallEnd[] = [];
@@ -173,8 +173,8 @@ describe('the order of policies', () => {
     expect(notes).toHaveLength(4);
   });
 
-  it('[K-C3] is the same whatever the list: asked from the outermost, told from the innermost', () => {
-    fc.assert(
+  it('[K-C3] is the same whatever the list: asked from the outermost, told from the innermost', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray([...POLICY_ORDER]), (ids) => {
         const { notes } = runCalls([[0, (ctx) => call(ctx, { ends: 'completed' })]], (list) =>
           ids.map((id) => scriptedPolicy(id, list)),

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   AT,
@@ -108,8 +108,10 @@ function runBoth(ops: Op[]): void {
 }
 
 describe('event queue', () => {
-  it('[K-Q1] [K-Q2] [K-Q3] takes events like a list sorted by time and insertion, with moves and cancels', () => {
-    fc.assert(fc.property(fc.array(operation, { maxLength: 300, size: 'max' }), runBoth), { numRuns: 300 });
+  it('[K-Q1] [K-Q2] [K-Q3] takes events like a list sorted by time and insertion, with moves and cancels', async () => {
+    await fc.assert(fc.property(fc.array(operation, { maxLength: 300, size: 'max' }), runBoth), {
+      numRuns: 300,
+    });
   });
 
   it('[K-Q1] keeps the order of thousands of events at few distinct times', () => {

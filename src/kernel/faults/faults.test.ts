@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ACTION_NAMES, isLasting, type ActionName, type Input, type LastingAction } from '../shared/input';
 import { localTimeUs } from '../node/lifecycle';
@@ -166,26 +166,29 @@ describe('clips of one target', () => {
     ],
   ];
 
-  it.each(stacks)('[K-F2] %s: each end takes back only its own', (action, target, values, read, fold) => {
-    const clip = fc.tuple(fc.nat(30), fc.integer({ min: 1, max: 30 }), fc.constantFrom(...values));
-    fc.assert(
-      fc.property(fc.array(clip, { maxLength: 6 }), (clips) => {
-        const inputs = clips
-          .map(([fromMs, lasts, value], i) => ({
-            ...during(fromMs, fromMs + lasts, action, target, value),
-            id: `i${i}`,
-          }))
-          .sort((one, other) => one.atUs - other.atUs);
-        const { sim } = tinyRun(world(), inputs);
-        for (let ms = 0; ms <= 62; ms++) {
-          sim.advance(ms * MS);
-          const open = inputs.filter((input) => input.atUs <= ms * MS && Number(input.untilUs) > ms * MS);
-          expect(read(sim)).toBe(fold(open.map((input) => Number(input.args[0]))));
-        }
-      }),
-      { numRuns: 40 },
-    );
-  });
+  it.each(stacks)(
+    '[K-F2] %s: each end takes back only its own',
+    async (action, target, values, read, fold) => {
+      const clip = fc.tuple(fc.nat(30), fc.integer({ min: 1, max: 30 }), fc.constantFrom(...values));
+      await fc.assert(
+        fc.property(fc.array(clip, { maxLength: 6 }), (clips) => {
+          const inputs = clips
+            .map(([fromMs, lasts, value], i) => ({
+              ...during(fromMs, fromMs + lasts, action, target, value),
+              id: `i${i}`,
+            }))
+            .sort((one, other) => one.atUs - other.atUs);
+          const { sim } = tinyRun(world(), inputs);
+          for (let ms = 0; ms <= 62; ms++) {
+            sim.advance(ms * MS);
+            const open = inputs.filter((input) => input.atUs <= ms * MS && Number(input.untilUs) > ms * MS);
+            expect(read(sim)).toBe(fold(open.map((input) => Number(input.args[0]))));
+          }
+        }),
+        { numRuns: 40 },
+      );
+    },
+  );
 
   it('[K-F5] a knob set for good replaces what was set before; one set for a time lies on top', () => {
     const notes: string[] = [];

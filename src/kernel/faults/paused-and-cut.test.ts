@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Input } from '../shared/input';
 import type { Message } from '../network/message';
@@ -53,8 +53,8 @@ const covers = (spans: readonly Span[], ms: number): boolean =>
   spans.some(([from, to]) => from <= ms && ms < to);
 
 describe('a cut link to a paused node', () => {
-  it('[K-N5] [K-L4] drops a message when it is sent or arrives, and none that already waits', () => {
-    fc.assert(
+  it('[K-N5] [K-L4] drops a message when it is sent or arrives, and none that already waits', async () => {
+    await fc.assert(
       fc.property(faults, (given) => {
         const { sim, handled, refusals } = start(given);
         sim.advance(200 * MS);
@@ -79,8 +79,8 @@ describe('a cut link to a paused node', () => {
     );
   });
 
-  it('[K-T4] [K-T7] gives the same run step by step, and each step is the event that was announced', () => {
-    fc.assert(
+  it('[K-T4] [K-T7] gives the same run step by step, and each step is the event that was announced', async () => {
+    await fc.assert(
       fc.property(faults, (given) => {
         const [stepped, whole] = [start(given).sim, start(given).sim];
         for (let next = stepped.peek(); next; next = stepped.peek()) {

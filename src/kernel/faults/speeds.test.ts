@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ActionName, Input } from '../shared/input';
 import { localTimeUs } from '../node/lifecycle';
@@ -63,8 +63,8 @@ describe('slow, drift and skew', () => {
     return done;
   };
 
-  it('[K-L4] [K-L6] work goes at its speed whatever is slowed and paused, and slow touches no timer', () => {
-    fc.assert(
+  it('[K-L4] [K-L6] work goes at its speed whatever is slowed and paused, and slow touches no timer', async () => {
+    await fc.assert(
       fc.property(clips(['slow', 2], ['slow', 5], ['slow', 0.5], ['pause', 0]), (inputs) => {
         const paused = (open: readonly Input[]): boolean => open.some((input) => input.action === 'pause');
         const speeds = speedsOf(inputs, (open) => (paused(open) ? 0 : 1 / product(open, 'slow')));
@@ -84,8 +84,8 @@ describe('slow, drift and skew', () => {
     );
   });
 
-  it('[K-L7] timers go at the rate of the clock, and drift touches no work', () => {
-    fc.assert(
+  it('[K-L7] timers go at the rate of the clock, and drift touches no work', async () => {
+    await fc.assert(
       fc.property(
         clips(['drift', 2], ['drift', 0.5], ['drift', 1.25], ['skew', 30 * MS], ['skew', -9 * MS]),
         (inputs) => {

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isMember } from './scaling';
 import { Simulation } from '../simulation';
@@ -38,8 +38,8 @@ function scanMembers({ nodes }: World): { ids: string[]; hasLeader: boolean } {
   return { ids: members.map(({ id }) => id), hasLeader: members.some((one) => one.leadsSinceUs >= 0) };
 }
 
-it('[K-G1] [K-C17] a roster agrees with the world after each event, and after a rewind', () => {
-  fc.assert(
+it('[K-G1] [K-C17] a roster agrees with the world after each event, and after a rewind', async () => {
+  await fc.assert(
     fc.property(fc.nat(), changes, (seed, drawn) => {
       const nodes = Object.fromEntries(IDS.map((id) => [id, { kind: member, group: 'g' }]));
       const sim = new Simulation(tinyModel({ seed, nodes }));
@@ -56,9 +56,9 @@ it('[K-G1] [K-C17] a roster agrees with the world after each event, and after a 
   );
 });
 
-it('[K-P2] a simulation that is given a world goes on as the original does, and finds its calls', () => {
+it('[K-P2] a simulation that is given a world goes on as the original does, and finds its calls', async () => {
   let calls = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), chatterInputs, fc.nat(300), (seed, inputs, takenMs) => {
       const model = tinyModel(chatter(seed));
       const original = new Simulation(model);

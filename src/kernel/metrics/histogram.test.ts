@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   addClosed,
@@ -72,8 +72,8 @@ describe('buckets', () => {
 });
 
 describe('histogram', () => {
-  it('gives nearest-rank quantiles within the bound', () => {
-    fc.assert(
+  it('gives nearest-rank quantiles within the bound', async () => {
+    await fc.assert(
       fc.property(samples, (values) => {
         const h = histogramOf(values);
         for (const perMille of [0, 10, 250, 500, 900, 950, 990, 999, 1000]) {
@@ -136,8 +136,8 @@ describe('histogram', () => {
     expect(contentOf(h)).toEqual(contentOf(histogramOf([3])));
   });
 
-  it('adds what another holds', () => {
-    fc.assert(
+  it('adds what another holds', async () => {
+    await fc.assert(
       fc.property(samples, samples, (a, b) => {
         const sum = histogramOf(a);
         addHistogram(sum, histogramOf(b));
@@ -164,8 +164,8 @@ describe('closed histograms', () => {
     return h;
   };
 
-  it('open again to what they were, each at its place', () => {
-    fc.assert(
+  it('open again to what they were, each at its place', async () => {
+    await fc.assert(
       fc.property(rows, (lists) => {
         const closed = closeHistograms(lists.map(histogramOf));
         for (const [place, values] of lists.entries()) {
@@ -180,8 +180,8 @@ describe('closed histograms', () => {
     );
   });
 
-  it('merge, place by place, to those of all samples', () => {
-    fc.assert(
+  it('merge, place by place, to those of all samples', async () => {
+    await fc.assert(
       fc.property(rows, rows, (a, b) => {
         const merged = mergeClosed(closeHistograms(a.map(histogramOf)), closeHistograms(b.map(histogramOf)));
         for (let place = 0; place < 5; place++) {

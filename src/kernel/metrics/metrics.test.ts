@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { firstWindowAfter } from './first-window';
 import { describe, expect, it } from 'vitest';
 import { quantile } from './histogram';
@@ -110,8 +110,8 @@ describe('windows', () => {
     expect(m.fast.map(({ gauges }) => valueAt(gauges, GAUGE))).toEqual([7, 8, 4, 0]);
   });
 
-  it('[K-M3] older ones are merged: sums stay, and the last half minute stays fine', () => {
-    fc.assert(
+  it('[K-M3] older ones are merged: sums stay, and the last half minute stays fine', async () => {
+    await fc.assert(
       fc.property(
         samplesOf(200 * SEC, 60),
         fc.integer({ min: 60 * SEC, max: 260 * SEC }),
@@ -164,11 +164,11 @@ describe('windows', () => {
 });
 
 describe('readings', () => {
-  it('[K-M5] between two ends of windows, they are exact', () => {
+  it('[K-M5] between two ends of windows, they are exact', async () => {
     const bounds = fc
       .tuple(fc.nat(60), fc.nat(60))
       .map(([a, b]) => [Math.min(a, b) * 100_000, Math.max(a, b) * 100_000]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         samplesOf(5 * SEC, 60),
         bounds,
@@ -221,8 +221,8 @@ describe('readings', () => {
     expect(quantile(histogramBetween(m, HISTOGRAM, 0, 9e9), 1)).toBe(3);
   });
 
-  it('[K-M4] totals leave the warm-up out, to the end of its second', () => {
-    fc.assert(
+  it('[K-M4] totals leave the warm-up out, to the end of its second', async () => {
+    await fc.assert(
       fc.property(
         samplesOf(9 * SEC, 60),
         fc.integer({ min: 0, max: 4 * SEC }),
@@ -240,8 +240,8 @@ describe('readings', () => {
     );
   });
 
-  it('[K-M4] totals are the same when closed windows are not kept', () => {
-    fc.assert(
+  it('[K-M4] totals are the same when closed windows are not kept', async () => {
+    await fc.assert(
       fc.property(samplesOf(9 * SEC, 60), (samples) => {
         const [kept, bare] = [true, false].map((past) => measure(samples, 10 * SEC, 2 * SEC, past));
         expect([bare.fast, bare.slow]).toEqual([[], []]);

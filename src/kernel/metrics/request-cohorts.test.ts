@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { openLab } from '../../labs/testing/open-lab';
 import { runFor } from '../../labs/testing/runs';
@@ -75,10 +75,10 @@ function sumsOf(list: readonly Request[], nowUs: number): CohortTotals {
 }
 
 describe('requests by the time they were asked', () => {
-  it('[K-M6] add up in every window of every node, merged or not', () => {
+  it('[K-M6] add up in every window of every node, merged or not', async () => {
     const times = fc.constantFrom(5 * SEC, 59 * SEC, 200 * SEC, 700 * SEC);
     const runs = times.chain((maxUs) => fc.tuple(fc.constant(maxUs), requests(maxUs), fc.nat(maxUs)));
-    fc.assert(
+    await fc.assert(
       fc.property(runs, ([, list, nowUs]) => {
         const metrics = countAll(list, nowUs);
         const windows = [...metrics.fast, { fromUs: metrics.fromUs, toUs: Infinity }];
@@ -95,8 +95,8 @@ describe('requests by the time they were asked', () => {
     );
   });
 
-  it('[K-M6] stretches side by side add up, wherever they meet', () => {
-    fc.assert(
+  it('[K-M6] stretches side by side add up, wherever they meet', async () => {
+    await fc.assert(
       fc.property(requests(200 * SEC), fc.nat(200 * SEC), (list, betweenUs) => {
         const metrics = countAll(list, 200 * SEC);
         const before = cohortsBetween(metrics, 0, betweenUs);

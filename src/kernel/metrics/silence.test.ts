@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   closeWindows,
@@ -22,7 +22,7 @@ const COUNTER = registerMetric(catalog, 'counter', { type: 'counter', ...spec })
 const GAUGE = registerMetric(catalog, 'gauge', { type: 'gauge', ...spec });
 const HISTOGRAM = registerMetric(catalog, 'histogram', { type: 'histogram', ...spec });
 
-it('a long silence takes few windows, and leaves the same history', () => {
+it('a long silence takes few windows, and leaves the same history', async () => {
   const afterGaps = (gapsUs: readonly number[], widens: boolean) => {
     const measured = createMetrics(catalog, 5 * SEC, 0);
     let [nowUs, closed] = [0, 0];
@@ -43,7 +43,7 @@ it('a long silence takes few windows, and leaves the same history', () => {
     ]);
     return { closed, history: [fast, measured.slow, measured.gaugeTotals[GAUGE]] };
   };
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 1, max: 30 * MINUTE }), { minLength: 1, maxLength: 3 }),
       (gaps) => {

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { addSparse, sparse, valueAt } from './sparse';
 
@@ -9,8 +9,8 @@ const numbers = fc
   .map((list) => Float64Array.from(list, (value) => value + 0));
 const places = [...Array(PLACES).keys()];
 
-it('sparse numbers are the same at every place, and take room for what is not 0 alone', () => {
-  fc.assert(
+it('sparse numbers are the same at every place, and take room for what is not 0 alone', async () => {
+  await fc.assert(
     fc.property(numbers, (all) => {
       const kept = sparse(all);
       expect(places.map((place) => valueAt(kept, place))).toEqual([...all]);
@@ -20,8 +20,8 @@ it('sparse numbers are the same at every place, and take room for what is not 0 
   );
 });
 
-it('sparse numbers add up place by place, with their weights', () => {
-  fc.assert(
+it('sparse numbers add up place by place, with their weights', async () => {
+  await fc.assert(
     fc.property(numbers, numbers, (a, b) => {
       const sum = addSparse(sparse(a), 2, sparse(b), 0.5);
       expect(places.map((place) => valueAt(sum, place))).toEqual(places.map((i) => 2 * a[i] + b[i] / 2));

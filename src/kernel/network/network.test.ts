@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Message } from './message';
 import { findInFlight, forEachInFlight, isCut, linkName } from './network';
@@ -282,14 +282,14 @@ describe('messages in flight', () => {
     expect(arrivals).toEqual([[1, 40 * MS]]);
   });
 
-  it('[K-N8] every message sent, and every copy, has arrived, was dropped, or is in flight', () => {
+  it('[K-N8] every message sent, and every copy, has arrived, was dropped, or is in flight', async () => {
     const nature = fc.record({
       lossRatio: fc.constantFrom(0, 0.3),
       duplicateRatio: fc.constantFrom(0, 0.3),
       reorderRatio: fc.constantFrom(0, 0.3),
       ordered: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(nature, fc.nat(60), fc.nat(200), (given, fromMs, untilMs) => {
         const faults = [during(fromMs, fromMs + 20, 'cut', 'a->b'), at(40, 'duplicate', 'a->b', 0.5)];
         const wide = { ...given, latencyMs: 8, reorderWindowUs: 10 * MS };

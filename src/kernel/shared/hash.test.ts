@@ -1,6 +1,6 @@
 // @quick
 /** Source of KAV-4: published and computed again; widely used vectors for Austin Appleby's hash (public domain). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   createTraceHash,
@@ -41,9 +41,9 @@ describe('murmur3', () => {
 });
 
 describe('utf8', () => {
-  it('agrees with the platform’s encoder, lone surrogates included', () => {
+  it('agrees with the platform’s encoder, lone surrogates included', async () => {
     const encoder = new TextEncoder();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(utf8(text)).toEqual([...encoder.encode(text)]);
       }),

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { US_PER_MS, US_PER_S, formatDuration, parseDurationUs } from './time';
 
@@ -57,8 +57,8 @@ describe('formatDuration', () => {
     expect(formatDuration(us)).toBe(text);
   });
 
-  it('writes what can be read again, to three digits', () => {
-    fc.assert(
+  it('writes what can be read again, to three digits', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1e10, max: 1e10 }), (us) => {
         const again = parseDurationUs(formatDuration(us)) ?? NaN;
         expect(Math.abs(again - us)).toBeLessThanOrEqual(Math.max(0.5, Math.abs(us) * 0.005));

@@ -2,7 +2,7 @@
  * A fixture for property tests, in which every type of event occurs: nodes call one another at random, under random
  * faults.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Context } from '../node/contract';
 import { isLasting, type Input } from '../shared/input';
 import { defineRawInvariant } from '../invariants/invariant';

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTraceHash, hashWord, murmur3, traceHashHex } from '../shared/hash';
 import { hashPlain } from './hash-plain';
@@ -30,7 +30,7 @@ describe('the hash of plain data', () => {
     expect(hexOf(new Map([[1, 'a']]))).not.toBe(hexOf(new Map([[1, 'b']])));
   });
 
-  it('of a text is a word made of all its letters, whatever was hashed before it', () => {
+  it('of a text is a word made of all its letters, whatever was hashed before it', async () => {
     const wordAlone = (text: string): string => {
       const hash = createTraceHash();
       hashWord(hash, murmur3(text, 0x5f3759df));
@@ -38,6 +38,6 @@ describe('the hash of plain data', () => {
     };
     // Texts with the same length and ending share one place in the cache.
     for (const text of ['s1', 'x1', 's1', '', 'aé', 'bé', 'aé']) expect(hexOf(text)).toBe(wordAlone(text));
-    fc.assert(fc.property(fc.string(), (text) => hexOf(text) === wordAlone(text)));
+    await fc.assert(fc.property(fc.string(), (text) => hexOf(text) === wordAlone(text)));
   });
 });

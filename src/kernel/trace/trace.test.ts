@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Simulation, type SimulationOptions } from '../simulation';
 import { chatter, chatterInputs } from '../testing/chatter';
@@ -31,8 +31,8 @@ const events = (recorder: Recorder): number[] =>
 const perEvent = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 40 });
 
 describe('recorder', () => {
-  it('[K-H4] keeps the last entries, in order', () => {
-    fc.assert(
+  it('[K-H4] keeps the last entries, in order', async () => {
+    await fc.assert(
       fc.property(perEvent, fc.integer({ min: 1, max: 40 }), (counts, size) => {
         const all = counts.flatMap((n, i) => Array.from({ length: n }, () => i + 1));
         const recorder = written(size, counts);
@@ -42,8 +42,8 @@ describe('recorder', () => {
     );
   });
 
-  it('[K-H4] finds the first entry of an event', () => {
-    fc.assert(
+  it('[K-H4] finds the first entry of an event', async () => {
+    await fc.assert(
       fc.property(perEvent, fc.integer({ min: 1, max: 40 }), fc.nat(45), (counts, size, event) => {
         const recorder = written(size, counts);
         const expected = events(recorder).findIndex((one) => one >= event);
@@ -52,8 +52,8 @@ describe('recorder', () => {
     );
   });
 
-  it('[K-H4] taken back to an event it forgets what came after, and all when it does not reach that event', () => {
-    fc.assert(
+  it('[K-H4] taken back to an event it forgets what came after, and all when it does not reach that event', async () => {
+    await fc.assert(
       fc.property(perEvent, fc.integer({ min: 1, max: 40 }), fc.nat(45), (counts, size, event) => {
         const recorder = written(size, counts);
         const before = events(recorder);
@@ -152,8 +152,8 @@ describe('cause', () => {
     expect(entriesOf(sim, 'log').map((note) => why(sim, note))).toEqual([['timer 12', 'input 7']]);
   });
 
-  it('[K-H1] [K-H2] every event writes an entry first, and its cause came before', () => {
-    fc.assert(
+  it('[K-H1] [K-H2] every event writes an entry first, and its cause came before', async () => {
+    await fc.assert(
       fc.property(fc.nat(), chatterInputs, (seed, inputs) => {
         const recorder = createRecorder(65_536);
         const sim = new Simulation(tinyModel(chatter(seed)), { recorder });

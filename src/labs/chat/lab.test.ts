@@ -1,5 +1,5 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariants/invariant';
 import { diskOf } from '../../kernel/node/kinds';
@@ -41,7 +41,7 @@ function offlineAt(view: RunView, sec: number): number {
 }
 
 describe('while gateways and room servers are killed', BUSY, () => {
-  it('every promise holds, and each device ends with the whole room', () => {
+  it('every promise holds, and each device ends with the whole room', async () => {
     const fault = fc
       .tuple(
         fc.integer({ min: 500, max: 10_000 }),
@@ -62,7 +62,7 @@ describe('while gateways and room servers are killed', BUSY, () => {
       expect(view.count('requests.completed')).toBeGreaterThan(0);
       expect(view.count('history.stored')).toBeGreaterThanOrEqual(view.count('requests.completed'));
     };
-    fc.assert(fc.property(fc.array(fault, { minLength: 3, maxLength: 8 }), fc.nat(), agrees), {
+    await fc.assert(fc.property(fc.array(fault, { minLength: 3, maxLength: 8 }), fc.nat(), agrees), {
       seed: 1,
       numRuns: 10,
     });

@@ -1,5 +1,5 @@
 /** Seeded changes of a comparison, as a user with a real system might make them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Changes, DescribedLab } from '../../compare/shared/comparison';
 import { declaredNumbersOf } from '../../compare/shared/numbers';
 import { selectingSettings } from '../../compare/shared/settings';
@@ -46,7 +46,7 @@ function valuesOf(
 }
 
 /** Each has up to two settings from the sliders' whole ranges, and up to two numbers from theirs. */
-export function drawnChanges(described: DescribedLab, count: number, seed: number): Changes[] {
+export function drawnChanges(described: DescribedLab, count: number, seed: number): Promise<Changes[]> {
   const some = <T>(
     all: (readonly [string, fc.Arbitrary<T>])[],
     minLength: number,

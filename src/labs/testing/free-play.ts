@@ -1,5 +1,5 @@
 /** Seeded free play in labs and outages, for the laws of the signals. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isLong } from '../../kernel/testing/effort';
 import { nodeKinds } from '../../nodes/index';
 import { LATENCY_KNOB } from '../../scenario/model/link-settings';
@@ -43,7 +43,11 @@ export async function labsForLaws(): Promise<{ id: string; lab: Lab }[]> {
 }
 
 /** Lists of inputs in words: kills, partitions, spikes and settings, at any microsecond between two times. */
-export function freePlays(lab: Lab, [fromSec, toSec]: readonly [number, number], count: number): string[][] {
+export function freePlays(
+  lab: Lab,
+  [fromSec, toSec]: readonly [number, number],
+  count: number,
+): Promise<string[][]> {
   const present = lab.scenario.nodes.filter((node) => node.present !== false);
   const ids = present.map(({ id }) => id);
   const clients = present.filter(({ kind }) => nodeKinds.get(kind)?.isSource).map(({ id }) => id);

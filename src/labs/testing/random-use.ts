@@ -1,5 +1,5 @@
 /** Tests random combinations of knobs, faults and changes of knobs during the run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
@@ -57,7 +57,7 @@ function partsFor({ lab }: OpenedLab): fc.Arbitrary<RunParts> {
 }
 
 export function testRandomUse(opened: OpenedLab): void {
-  it('goes on, with its books in order', () => {
+  it('goes on, with its books in order', async () => {
     const goesOn = (parts: RunParts): void => {
       let session;
       try {
@@ -72,6 +72,6 @@ export function testRandomUse(opened: OpenedLab): void {
       expect(session.sim.nextUs()).toBeGreaterThan(US_PER_MS);
       expect(problemsOf(session)).toEqual([]);
     };
-    fc.assert(fc.property(partsFor(opened), goesOn), { seed: 7, numRuns: RUNS });
+    await fc.assert(fc.property(partsFor(opened), goesOn), { seed: 7, numRuns: RUNS });
   });
 }

@@ -7,7 +7,7 @@
  * - Q-4: computed.
  * - Q-5: computed; mean value analysis.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Input } from '../../kernel/shared/input';
 import { Simulation } from '../../kernel/simulation';
@@ -160,12 +160,12 @@ describe('what a source offers', () => {
     expect(counted(sim, 'requests.arrived')).toBe(600 * 120);
   });
 
-  it('a closed loop has as many users as its knob says, whatever it said before', () => {
+  it('a closed loop has as many users as its knob says, whatever it said before', async () => {
     const changes = fc.array(fc.tuple(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 8 })), {
       minLength: 1,
       maxLength: 12,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), changes, (seed, list) => {
         const sim = new Simulation(buildModel(builtIn, scenarioOf({ users: 5, think: 2, seed })));
         let ms = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Message } from '../../kernel/index';
 import { displacedBy, nextServed, PRIORITIES } from '../../patterns/load-shedding/index';
@@ -48,10 +48,10 @@ function createQueue(jobs: readonly Job[], workers = 0) {
   return queue;
 }
 
-it.each([3, 200])('finds and removes the jobs that a plain search does, with %i workers', (workers) => {
+it.each([3, 200])('finds and removes the jobs that a plain search does, with %i workers', async (workers) => {
   const station = createStation(workers);
   const waiting: Job[] = [];
-  const draws = fc.sample(fc.noBias(fc.tuple(fc.nat(9), fc.nat(599))), { numRuns: 8000, seed: 1 });
+  const draws = await fc.sample(fc.noBias(fc.tuple(fc.nat(9), fc.nat(599))), { numRuns: 8000, seed: 1 });
   for (const [step, [action, call]] of draws.entries()) {
     // The same attempt can arrive twice. In phases without searches, the index is dropped.
     const job = createJob(call);
@@ -89,7 +89,7 @@ it('cancels the jobs of a large station in linear time', () => {
   expect(reads).toBeLessThan(10 * jobs.length);
 });
 
-it('serves and displaces by priority as the rules do on the whole queue', () => {
+it('serves and displaces by priority as the rules do on the whole queue', async () => {
   const priority = fc.constantFrom(...PRIORITIES, 'unknown');
   const property = fc.property(fc.array(priority), priority, fc.boolean(), (priorities, newcomer, isLifo) => {
     const jobs = priorities.map((one, call) => createJob(call, one));
@@ -98,7 +98,7 @@ it('serves and displaces by priority as the rules do on the whole queue', () => 
     expect(findNextServed(queue, isLifo)).toBe(nextServed(ranks, isLifo));
     expect(findDisplaced(queue, message, isLifo)).toBe(displacedBy(rankOf(message), ranks, isLifo));
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
 it('serves an important request without looking at the backlog of others', () => {

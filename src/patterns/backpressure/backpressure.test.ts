@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   requestItems,
@@ -92,8 +92,8 @@ describe('laws', () => {
     { maxLength: 300 },
   );
 
-  it('[BK1] [BK2] a bounded buffer keeps to its limit and its order, and loses only what it says', () => {
-    fc.assert(
+  it('[BK1] [BK2] a bounded buffer keeps to its limit and its order, and loses only what it says', async () => {
+    await fc.assert(
       fc.property(steps, fc.constantFrom(...RULES.slice(0, 4)), fc.nat(6), (all, rule, bound) => {
         const buffer = createBuffer<number>(bound);
         let [taken, out, evicted, last] = [0, 0, 0, 0];
@@ -120,8 +120,8 @@ describe('laws', () => {
 
   const talk = fc.array(fc.constantFrom('ask', 'send', 'resend', 'take'), { maxLength: 400 });
 
-  it('[BK9] [BK12] [BK13] what is asked for always finds its place, and no item is taken twice', () => {
-    fc.assert(
+  it('[BK9] [BK12] [BK13] what is asked for always finds its place, and no item is taken twice', async () => {
+    await fc.assert(
       fc.property(
         talk,
         fc.integer({ min: 1, max: 9 }),

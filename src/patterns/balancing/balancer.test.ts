@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import { createBalancer, observe, pick, STRATEGIES, type ServerView } from './index';
@@ -20,8 +20,8 @@ const candidates = fc
 const clients = fc.integer({ min: 0, max: 0xffffffff });
 
 describe('every strategy', () => {
-  it('[LB1] picks usable servers only, or -1 when there is none', () => {
-    fc.assert(
+  it('[LB1] picks usable servers only, or -1 when there is none', async () => {
+    await fc.assert(
       fc.property(strategies, fc.array(candidates, { minLength: 1 }), clients, (strategy, lists, client) => {
         const state = createBalancer(strategy);
         const random = randomOf(client);
@@ -44,8 +44,8 @@ describe('every strategy', () => {
     }
   });
 
-  it('[LB2] picks the same from the same state and chance, and changes nothing but its state', () => {
-    fc.assert(
+  it('[LB2] picks the same from the same state and chance, and changes nothing but its state', async () => {
+    await fc.assert(
       fc.property(strategies, fc.array(candidates, { minLength: 2 }), clients, (strategy, lists, client) => {
         const one = createBalancer(strategy);
         const random = randomOf(1);

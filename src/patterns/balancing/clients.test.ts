@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { mix32, murmur3 } from '../../kernel/shared/hash';
 import { createBalancer, pick, type BalancerState, type ServerView, type Strategy } from './index';
@@ -40,8 +40,8 @@ function placed(state: BalancerState, list: readonly ServerView[]): BalancerStat
 }
 
 describe('IP hash', () => {
-  it('[LB16] keeps every client on its server', () => {
-    fc.assert(
+  it('[LB16] keeps every client on its server', async () => {
+    await fc.assert(
       fc.property(clients, fc.integer({ min: 1, max: 12 }), (client, count) => {
         const list = idleServers(count);
         const state = createBalancer('ipHash');
@@ -55,8 +55,8 @@ describe('IP hash', () => {
     );
   });
 
-  it('[LB16] moves exactly the clients of a server that goes, by whatever way it goes, and back', () => {
-    fc.assert(
+  it('[LB16] moves exactly the clients of a server that goes, by whatever way it goes, and back', async () => {
+    await fc.assert(
       fc.property(clients, fc.integer({ min: 2, max: 12 }), fc.nat(), (client, count, choice) => {
         const list = idleServers(count);
         const gone = list[choice % count];
@@ -73,8 +73,8 @@ describe('IP hash', () => {
     );
   });
 
-  it('[LB16] does not depend on the order of the list', () => {
-    fc.assert(
+  it('[LB16] does not depend on the order of the list', async () => {
+    await fc.assert(
       fc.property(clients, fc.shuffledSubarray(idleServers(8), { minLength: 8 }), (client, shuffled) => {
         const home = pickId(createBalancer('ipHash'), idleServers(8), { client });
         expect(pickId(createBalancer('ipHash'), shuffled, { client })).toBe(home);
@@ -122,8 +122,8 @@ describe('consistent hashing with bounded load', () => {
     .map((loads) => serversWithLoads(loads));
   const factors = fc.oneof(fc.constant(1), fc.double({ min: 1, max: 4, noNaN: true }));
 
-  it('[LB19] never raises a load above its capacity', () => {
-    fc.assert(
+  it('[LB19] never raises a load above its capacity', async () => {
+    await fc.assert(
       fc.property(lists, factors, clients, (list, loadFactor, client) => {
         const state = createBalancer('consistentHashBounded', { loadFactor, virtualNodes: 5 });
         const inFlight = list.reduce((sum, { load }) => sum + load, 0);
@@ -153,8 +153,8 @@ describe('consistent hashing with bounded load', () => {
     for (let client = 0; client < 50; client++) expect(pickId(state, list, { client })).toBe('s3');
   });
 
-  it('[LB18] equals the plain ring when the factor is infinite', () => {
-    fc.assert(
+  it('[LB18] equals the plain ring when the factor is infinite', async () => {
+    await fc.assert(
       fc.property(lists, clients, (list, client) => {
         const bounded = createBalancer('consistentHashBounded', { loadFactor: Infinity });
         const plain = createBalancer('consistentHash');
@@ -163,8 +163,8 @@ describe('consistent hashing with bounded load', () => {
     );
   });
 
-  it('[LB18] agrees with a look at every point, whoever takes part', () => {
-    fc.assert(
+  it('[LB18] agrees with a look at every point, whoever takes part', async () => {
+    await fc.assert(
       fc.property(clients, fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }), (client, usable) => {
         const list = idleServers(5).map((one, place) => ({ ...one, usable: usable[place] ?? true }));
         const state = createBalancer('consistentHash', { virtualNodes: 2 });

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createBalancer, observe, pick, type BalancerState } from './index';
 import { randomOf, idleServers, noRandom, pickId, server, serversWithLoads } from './testing/servers';
@@ -36,11 +36,11 @@ describe('peak EWMA', () => {
     expect(estimatesMs(state)).toEqual([0, 50, 0]);
   });
 
-  it('[LB20] stays between the newest and the highest latency observed', () => {
+  it('[LB20] stays between the newest and the highest latency observed', async () => {
     const latencies = fc.array(
       fc.tuple(fc.double({ min: 0.001, max: 1e4, noNaN: true }), fc.nat(5 * SECOND)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(latencies, (rows) => {
         const state = threeServers();
         let nowUs = 0;

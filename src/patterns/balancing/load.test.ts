@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   createBalancer,
@@ -49,8 +49,8 @@ describe('random', () => {
 const loads = fc.array(fc.integer({ min: 0, max: 5 }), { minLength: 2, maxLength: 8 });
 
 describe('least connections', () => {
-  it('[LB13] never picks a server with more load than another usable one', () => {
-    fc.assert(
+  it('[LB13] never picks a server with more load than another usable one', async () => {
+    await fc.assert(
       fc.property(loads, fc.integer(), (all, seed) => {
         const list = serversWithLoads(all);
         list[0].usable = false;
@@ -84,9 +84,9 @@ describe('power of two choices', () => {
     return [first, pickFrom(list)];
   }
 
-  it('[LB14] picks the less loaded of the two drawn, the first of equals', () => {
+  it('[LB14] picks the less loaded of the two drawn, the first of equals', async () => {
     const value = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(loads, value, value, (all, one, other) => {
         const [first, second] = drawn([one, other], all.length);
         expect(first).not.toBe(second);

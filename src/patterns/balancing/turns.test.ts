@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createBalancer, type ServerView, type Strategy } from './index';
 import { idleServers, pickId, server } from './testing/servers';
@@ -58,8 +58,8 @@ describe('weighted round robin', () => {
 
   it.each(['weightedInterleaved', 'weightedSmooth'] as const)(
     '[LB11] GT LB-4: over one cycle %s gives each server exactly its weight',
-    (strategy) => {
-      fc.assert(
+    async (strategy) => {
+      await fc.assert(
         fc.property(weights, (all) => {
           const list = all.map((weight, place) => server(`s${place}`, { weight }));
           const state = createBalancer(strategy);

@@ -1,6 +1,6 @@
 // @quick
 /** Races of all rules, the optimum, and the highest possible number of hits. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import {
@@ -54,9 +54,9 @@ function mostHits(keys: readonly number[], capacity: number, at = 0, held: reado
 }
 
 describe('the optimum', () => {
-  it('[CA27] has as many hits as any choice of victims can have', () => {
+  it('[CA27] has as many hits as any choice of victims can have', async () => {
     const few = fc.array(fc.nat(4), { maxLength: 11 });
-    fc.assert(
+    await fc.assert(
       fc.property(few, fc.integer({ min: 1, max: 3 }), (keys, capacity) => {
         expect(hitsOf(raceAll(keys, capacity)).optimum).toBe(mostHits(keys, capacity));
       }),
@@ -64,8 +64,8 @@ describe('the optimum', () => {
     );
   });
 
-  it('[CA27] [CA29] nobody beats it, at no moment, and looking back says the same without knowing the future', () => {
-    fc.assert(
+  it('[CA27] [CA29] nobody beats it, at no moment, and looking back says the same without knowing the future', async () => {
+    await fc.assert(
       fc.property(keysOf, capacityOf, (keys, capacity) => {
         const race = createRace(capacity, 20);
         const possible = createHindsight(capacity);
@@ -83,13 +83,13 @@ describe('the optimum', () => {
     );
   });
 
-  it('[CA29] what was possible stays a bound when the capacity changes', () => {
+  it('[CA29] what was possible stays a bound when the capacity changes', async () => {
     const capacity = fc.oneof(
       { weight: 9, arbitrary: capacityOf },
       { weight: 1, arbitrary: fc.constant(1e9) },
     );
     const sizes = fc.array(fc.record({ capacity, keys: keysOf }), { minLength: 2, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, (stretches) => {
         const keys = stretches.flatMap((stretch) => stretch.keys);
         const next = nextReads(keys, KEYS);
@@ -133,9 +133,9 @@ describe('the optimum', () => {
 describe('a race', () => {
   it.each(RACE_POLICIES.filter((policy) => policy !== 'optimum'))(
     '[CA28] reads and evicts under %s as a lookup followed by a store does',
-    (policy) => {
+    async (policy) => {
       const ttlModeOf = fc.constantFrom('absolute' as const, 'sliding' as const);
-      fc.assert(
+      await fc.assert(
         fc.property(keysOf, capacityOf, ttlModeOf, (keys, capacity, ttlMode) => {
           const [raced, real] = [0, 1].map(() => createCache<null>({ policy, capacity, ttlUs: 20, ttlMode }));
           const [racedRandom, realRandom] = [randomOf(), randomOf()];

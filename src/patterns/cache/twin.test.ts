@@ -1,6 +1,6 @@
 // @quick
 /** Compares every eviction rule with a simple reference cache that sorts a plain list, over random operations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import {
@@ -224,8 +224,8 @@ const ttl = fc.constantFrom(
 );
 
 describe.each(EVICTION_POLICIES)('%s and its naive twin', (policy) => {
-  it('[CA1] [CA2] [CA3] [CA7] [CA10] [CA21] [CA22] [CA23] [CA24] [CA25] [CA26] agree after every operation, copies included', () => {
-    fc.assert(
+  it('[CA1] [CA2] [CA3] [CA7] [CA10] [CA21] [CA22] [CA23] [CA24] [CA25] [CA26] agree after every operation, copies included', async () => {
+    await fc.assert(
       fc.property(ttl, capacity, history, (life, size, ops) => {
         const pair = new Pair({ policy, capacity: size, ...life });
         for (const [index, op] of ops.entries()) {
@@ -243,8 +243,8 @@ describe.each(EVICTION_POLICIES)('%s and its naive twin', (policy) => {
 });
 
 describe.each(EVICTION_POLICIES.filter((policy) => !isByChance(policy)))('%s and its list', (policy) => {
-  it('[CA10] [CA19] the list foretells the evictions', () => {
-    fc.assert(
+  it('[CA10] [CA19] the list foretells the evictions', async () => {
+    await fc.assert(
       fc.property(capacity, history, (size, ops) => {
         const pair = new Pair({ policy, capacity: size, ttlUs: Infinity, ttlMode: 'absolute' });
         for (const op of ops) pair.apply(op);

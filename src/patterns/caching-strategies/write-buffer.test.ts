@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import {
@@ -149,8 +149,8 @@ function writeAll(database: Map<number, number>, batch: readonly BufferedWrite[]
   for (const { key, version } of batch) database.set(key, Math.max(version, database.get(key) ?? 0));
 }
 
-it('[CS18] whatever happens, the last write of every key arrives', () => {
-  fc.assert(
+it('[CS18] whatever happens, the last write of every key arrives', async () => {
+  await fc.assert(
     fc.property(fc.array(input, { maxLength: 60 }), (inputs) => {
       const buffer = createWriteBuffer();
       const [written, database] = [new Map<number, number>(), new Map<number, number>()];

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine/index';
@@ -22,8 +22,8 @@ const events: fc.Arbitrary<BreakerEvent> = fc.oneof(
 const MODES = ['closed', 'open', 'halfOpen', 'forcedOpen', 'disabled'] as const;
 
 describe("the breaker's machine", () => {
-  it("[CB1] [MA1] the table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[CB1] [MA1] the table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...MODES),
         fc.array(events, { maxLength: 40, size: 'max' }),

@@ -3,7 +3,7 @@
  * Random sequences of calls and events. After each step the breaker is compared with a simple reference that keeps
  * every result.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findNonPlainData } from '../../kernel/plain';
 import {
@@ -271,8 +271,8 @@ function live(settings: BreakerSettings, life: readonly Input[]): string[] {
 }
 
 describe('random lives', () => {
-  it('[CB1] … [CB17] [CB20] a breaker does what its naive twin does, at every step', () => {
-    fc.assert(
+  it('[CB1] … [CB17] [CB20] a breaker does what its naive twin does, at every step', async () => {
+    await fc.assert(
       fc.property(settingsArbitrary, fc.array(inputs, { maxLength: 150, size: 'max' }), (settings, life) => {
         live(settings, life);
       }),
@@ -280,9 +280,9 @@ describe('random lives', () => {
     );
   });
 
-  it('[CB1] every edge of the machine is followed', () => {
+  it('[CB1] every edge of the machine is followed', async () => {
     const seen = new Set<string>();
-    const lives = fc.sample(
+    const lives = await fc.sample(
       fc.tuple(settingsArbitrary, fc.array(inputs, { minLength: 100, maxLength: 120 })),
       {
         numRuns: 600,
@@ -294,8 +294,8 @@ describe('random lives', () => {
     expect([...seen].sort()).toEqual([...all].sort());
   });
 
-  it('[CB2] [CB12] no call is let through while open, and never more trial calls than permits', () => {
-    fc.assert(
+  it('[CB2] [CB12] no call is let through while open, and never more trial calls than permits', async () => {
+    await fc.assert(
       fc.property(
         settingsArbitrary.filter(({ letEveryoneIn }) => !letEveryoneIn),
         fc.array(fc.oneof(fc.nat({ max: 60 }), fc.boolean()), { maxLength: 300, size: 'max' }),

@@ -1,6 +1,6 @@
 // @quick
 /** Copies and tokens in small worlds without a network, with random orders of events. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findNonPlainData } from '../../kernel/plain';
 import {
@@ -108,9 +108,9 @@ const OF_SESSIONS = ['readYourWrites', 'monotonicReads', 'monotonicWrites', 'wri
 describe('tokens', () => {
   it.each(['eventual', ...OF_SESSIONS, 'causal'] as const)(
     '[CM3] [CM4] %s: its token sees to what it promises, and to nothing else',
-    (model) => {
+    async (model) => {
       const seen = new Set<Guarantee>();
-      fc.assert(
+      await fc.assert(
         fc.property(steps, (taken) => {
           for (const guarantee of brokenIn(historyOf(model, taken))) {
             expect(promises(model, guarantee)).toBe(false);
@@ -128,17 +128,17 @@ describe('tokens', () => {
     ['a token for one key', RIGHT, true],
     ['writes taken as they come', { ...RIGHT, appliesAtOnce: true }, false],
     ['what comes last counts', { ...RIGHT, lastComerWins: true }, false],
-  ] as const)('[CM14] %s: causal is promised and not kept', (_title, mistakes, forgets) => {
-    const broken = fc
-      .sample(steps, { numRuns: 400, seed: 7 })
-      .flatMap((taken) => brokenIn(historyOf('causal', taken, mistakes, forgets)));
+  ] as const)('[CM14] %s: causal is promised and not kept', async (_title, mistakes, forgets) => {
+    const broken = (await fc.sample(steps, { numRuns: 400, seed: 7 })).flatMap((taken) =>
+      brokenIn(historyOf('causal', taken, mistakes, forgets)),
+    );
     expect(broken.some((guarantee) => promises('causal', guarantee))).toBe(true);
   });
 });
 
 describe('copies', () => {
-  it('[CM15] become equal once writes stop and all have heard of all, in whatever order', () => {
-    fc.assert(
+  it('[CM15] become equal once writes stop and all have heard of all, in whatever order', async () => {
+    await fc.assert(
       fc.property(steps, fc.shuffledSubarray([0, 1, 2, 3, 4, 5], { minLength: 6 }), (taken, order) => {
         const replicas = createReplicas();
         for (const [step, { does, at, from, key, skewUs }] of taken.entries()) {

@@ -1,6 +1,6 @@
 // @quick
 /** Compares the checkers with simple reference checkers that try all orders and all chains, on small histories. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { judge, type Entry, type Finding, type Operation } from '.';
 import { brokenBy, entriesOf, hasOrder, operationOf } from './testing/histories';
@@ -57,9 +57,11 @@ function findingsIn(history: readonly Entry[]): Finding[] {
 /**
  * Compares a checker with its reference on many histories. Some of them must break the guarantee, and some must not.
  */
-function agree(check: (history: readonly Entry[], found: readonly Finding[]) => boolean): void {
+async function agree(
+  check: (history: readonly Entry[], found: readonly Finding[]) => boolean,
+): Promise<void> {
   const seen = new Set<boolean>();
-  fc.assert(
+  await fc.assert(
     fc.property(histories, (history) => {
       seen.add(check(history, findingsIn(history)));
     }),
@@ -69,8 +71,8 @@ function agree(check: (history: readonly Entry[], found: readonly Finding[]) => 
 }
 
 describe('checkers and twins agree', () => {
-  it('[CM10] one order for all: there is one that keeps that of each session', () => {
-    agree((history, found) => {
+  it('[CM10] one order for all: there is one that keeps that of each session', async () => {
+    await agree((history, found) => {
       const inSession = (a: number, b: number): boolean => a < b && history[a].session === history[b].session;
       const isBroken = found.some(({ guarantee }) => guarantee === 'oneOrder');
       expect(isBroken).toBe(!hasOrder(history, inSession));
@@ -78,8 +80,8 @@ describe('checkers and twins agree', () => {
     });
   });
 
-  it('[CM11] always the newest: there is an order that keeps that of time', () => {
-    agree((history, found) => {
+  it('[CM11] always the newest: there is an order that keeps that of time', async () => {
+    await agree((history, found) => {
       const inTime = (a: number, b: number): boolean => history[a].toldUs < history[b].askedUs;
       const isBroken = found.some(({ guarantee }) => guarantee === 'newest');
       expect(isBroken).toBe(!hasOrder(history, inTime));
@@ -87,8 +89,8 @@ describe('checkers and twins agree', () => {
     });
   });
 
-  it('[CM5] [CM6] [CM7] [CM8] [CM9] guarantees of sessions: each that a chain of cause and effect shows to be broken', () => {
-    agree((history, found) => {
+  it('[CM5] [CM6] [CM7] [CM8] [CM9] guarantees of sessions: each that a chain of cause and effect shows to be broken', async () => {
+    await agree((history, found) => {
       for (const index of history.keys()) {
         const mine = found.filter(
           ({ guarantee, shownBy }) => shownBy === index && OF_SESSIONS.includes(guarantee),
@@ -100,8 +102,8 @@ describe('checkers and twins agree', () => {
     });
   });
 
-  it('[CM2] what breaks a weaker model breaks every stronger one', () => {
-    agree((_history, found) => {
+  it('[CM2] what breaks a weaker model breaks every stronger one', async () => {
+    await agree((_history, found) => {
       const names = new Set<string>(found.map(({ guarantee }) => guarantee));
       const isBroken = OF_SESSIONS.some((one) => names.has(one));
       if (isBroken) expect(names).toContain('oneOrder');

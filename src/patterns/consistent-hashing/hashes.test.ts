@@ -5,7 +5,7 @@
  * - KAV-7: computed; five of them a widely used test set for Lamping and Veach's hash.
  * - MD5: published in R. Rivest, RFC 1321.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { hashOf, jumpHash, md5 } from './index';
@@ -42,8 +42,8 @@ describe('[CH1] hashes', () => {
     expect(hex(md5(text))).toBe(digest);
   });
 
-  it('MD5 is that of the platform, whatever the length', () => {
-    fc.assert(
+  it('MD5 is that of the platform, whatever the length', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 200 }), (text) => {
         expect(hex(md5(text))).toBe(createHash('md5').update(text).digest('hex'));
       }),
@@ -76,7 +76,7 @@ describe('[CH12] GT KAV-7: jump hash', () => {
     expect(jumpHash(key, buckets)).toBe(bucket);
   });
 
-  it('is that of arithmetic on 64 bits', () => {
+  it('is that of arithmetic on 64 bits', async () => {
     const naive = (key: bigint, buckets: number): number => {
       let [state, bucket, next] = [key, -1, 0];
       while (next < buckets) {
@@ -87,7 +87,7 @@ describe('[CH12] GT KAV-7: jump hash', () => {
       return bucket;
     };
     const word = fc.integer({ min: 0, max: 0xffffffff });
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, fc.integer({ min: 1, max: 5000 }), (high, low, buckets) => {
         expect(jumpHash(low, buckets, high)).toBe(naive((BigInt(high) << 32n) | BigInt(low), buckets));
       }),

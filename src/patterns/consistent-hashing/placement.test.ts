@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findNonPlainData } from '../../kernel/plain';
 import {
@@ -36,8 +36,8 @@ describe.each(SCHEMES)('%s', (name) => {
     expect(holdersOf(nobody, 'key-1', 3)).toEqual([]);
   });
 
-  it('[CH3] [CH4] the order begins with the owner and asks everyone once', () => {
-    fc.assert(
+  it('[CH3] [CH4] the order begins with the owner and asks everyone once', async () => {
+    await fc.assert(
       fc.property(counts, fc.nat(100_000), (count, k) => {
         const placement = placementOf(nodes(count), options);
         const key = `key-${k}`;
@@ -62,8 +62,8 @@ describe.each(SCHEMES)('%s', (name) => {
 const MINIMAL: readonly Scheme[] = ['ring', 'rendezvous', 'jump'];
 
 describe('GT H-2: who has to move', () => {
-  it.each(MINIMAL)('[CH5] %s: a newcomer takes keys, and no other key moves', (name) => {
-    fc.assert(
+  it.each(MINIMAL)('[CH5] %s: a newcomer takes keys, and no other key moves', async (name) => {
+    await fc.assert(
       fc.property(counts, (count) => {
         const before = homes(nodes(count), few, { scheme: name });
         const after = homes(nodes(count + 1), few, { scheme: name });
@@ -75,8 +75,8 @@ describe('GT H-2: who has to move', () => {
     );
   });
 
-  it.each(MINIMAL)('[CH6] [CH12] %s: when a node goes, exactly its keys move', (name) => {
-    fc.assert(
+  it.each(MINIMAL)('[CH6] [CH12] %s: when a node goes, exactly its keys move', async (name) => {
+    await fc.assert(
       fc.property(counts, fc.nat(), (count, choice) => {
         const gone = name === 'jump' ? count - 1 : choice % count;
         const before = homes(nodes(count), few, { scheme: name });
@@ -89,8 +89,8 @@ describe('GT H-2: who has to move', () => {
     );
   });
 
-  it.each(['ring', 'rendezvous'] as const)('[CH6] %s: the order of the list means nothing', (name) => {
-    fc.assert(
+  it.each(['ring', 'rendezvous'] as const)('[CH6] %s: the order of the list means nothing', async (name) => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray(nodes(9), { minLength: 9 }), (shuffled) => {
         expect(homes(shuffled, few, { scheme: name })).toEqual(homes(nodes(9), few, { scheme: name }));
       }),
@@ -146,11 +146,11 @@ describe('the ring', () => {
     expect(own).toEqual([10, 20, 30, 40]);
   });
 
-  it('[CH8] searches step by step as it searches', () => {
+  it('[CH8] searches step by step as it searches', async () => {
     const { table } = placementOf(nodes(10), { virtualNodes: 20 });
     if (table.scheme !== 'ring') throw new Error('not a ring');
     const { points } = table;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 0xffffffff }), (position) => {
         const steps = searchSteps(points, position);
         expect(steps.length).toBeLessThanOrEqual(Math.ceil(Math.log2(points.length + 1)));
@@ -238,8 +238,8 @@ it('[CH18] a key that moved had to when its owner went or it went to a newcomer'
   expect(movementOf(before, after)).toEqual({ moved: 5, needed: 4 });
 });
 
-it('movement counts nothing when nothing changed', () => {
-  fc.assert(
+it('movement counts nothing when nothing changed', async () => {
+  await fc.assert(
     fc.property(scheme, counts, (name, count) => {
       const members = nodes(count);
       const own = {

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { METHODS } from './http';
 import {
@@ -70,9 +70,9 @@ describe('messages', () => {
     expect(parseRequest(text)).toMatch(sentence);
   });
 
-  it('[ED4] reads any text as a request or refuses it with a sentence', () => {
+  it('[ED4] reads any text as a request or refuses it with a sentence', async () => {
     const part = fc.oneof(fc.constantFrom('GET', ' ', '/', '\\n', 'A:', '\n'), fc.string({ maxLength: 3 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part), (parts) => {
         const read = parseRequest(`GET /${parts.join('')}`);
         expect(typeof read === 'string' ? read : read.target).toMatch(/^\/|\.$/);

@@ -1,6 +1,6 @@
 // @quick
 /** Source of ES-1: follows from the definition. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   accountStream,
@@ -284,8 +284,8 @@ const anyCommands = fc.array(
 );
 
 describe('laws', () => {
-  it('[ES5] [ES17] the balance is what was accepted, never below nothing, and a read model agrees in any batches', () => {
-    fc.assert(
+  it('[ES5] [ES17] the balance is what was accepted, never below nothing, and a read model agrees in any batches', async () => {
+    await fc.assert(
       fc.property(anyCommands, fc.integer({ min: 1, max: 9 }), (commands, batch) => {
         const store = createEventStore();
         const expected = [0, 0, 0];

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   checkWords,
@@ -46,14 +46,14 @@ describe('reports', () => {
     expect(reportOf([...checks])).toEqual({ status, code, checks });
   });
 
-  it('[CK1] is 503 exactly when something critical does not pass', () => {
+  it('[CK1] is 503 exactly when something critical does not pass', async () => {
     const any = fc.record({
       name: fc.string(),
       critical: fc.boolean(),
       outcome: fc.constantFrom('up' as const, 'down' as const, 'silent' as const),
       tookUs: fc.nat(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(any), (checks) => {
         const missing = checks.some(({ critical, outcome }) => critical && outcome !== 'up');
         expect(reportOf(checks).code).toBe(missing ? 503 : 200);

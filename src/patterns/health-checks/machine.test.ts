@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine';
@@ -43,8 +43,8 @@ const EDGES: readonly (readonly [SupervisionStateName, SupervisionEvent, Supervi
 ];
 
 describe('the machine of supervision', () => {
-  it("[CK4] [MA1] the table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[CK4] [MA1] the table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...MODES), fc.array(events, { maxLength: 40 }), (start, path) => {
         let snapshot = supervisionMachine.resolveState({ value: start });
         let mode: SupervisionStateName = start;

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine';
@@ -70,8 +70,8 @@ const EDGES: readonly Case[] = [
 ];
 
 describe('the machine of server health', () => {
-  it("[HC1] [MA1] the table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[HC1] [MA1] the table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...MODES), fc.array(events, { maxLength: 40 }), (start, path) => {
         let snapshot = healthMachine.resolveState({ value: start });
         let mode: HealthStateName = start;

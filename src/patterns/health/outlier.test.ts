@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findNonPlainData } from '../../kernel/plain';
 import {
@@ -107,9 +107,9 @@ describe('failure ratio', () => {
     expect([10, 11, 500].map((second) => ejectedAt(second * SECOND))).toEqual([false, false, false]);
   });
 
-  it('[HC8] counts as a naive list of the last ten tenths does', () => {
+  it('[HC8] counts as a naive list of the last ten tenths does', async () => {
     const results = fc.array(fc.tuple(fc.nat(2 * SECOND), fc.boolean()), { minLength: 30, maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(results, fc.constantFrom(0.5, 0.7, 0.9), (rows, failureRatio) => {
         const fleet = fleetOf(4);
         const [server] = fleet;
@@ -353,8 +353,8 @@ describe('random lives', () => {
     { maxLength: 200 },
   );
 
-  it('[HC10] [HC20] [HC21] keep to the limit of ejections, to their deadlines, and plain', () => {
-    fc.assert(
+  it('[HC10] [HC20] [HC21] keep to the limit of ejections, to their deadlines, and plain', async () => {
+    await fc.assert(
       fc.property(inputs, fc.constantFrom(0.25, 0.5, 1), (rows, maxEjectedRatio) => {
         const rules: HealthRules = {
           ...RULES,

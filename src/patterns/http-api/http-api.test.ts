@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { HttpHeaders, HttpMethod, HttpRequest } from '../edge/index';
 import {
@@ -48,8 +48,8 @@ function walk(
 }
 
 describe('pages', () => {
-  it('[HA1] [HA3] n pages of s rows read s·n(n+1)/2 rows by offset, and s·n by cursor', () => {
-    fc.assert(
+  it('[HA1] [HA3] n pages of s rows read s·n(n+1)/2 rows by offset, and s·n by cursor', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 20 }), (s, n) => {
         expect(walk(upTo(s * n), OFFSET, s).read).toBe((s * n * (n + 1)) / 2);
         expect(walk(upTo(s * n), CURSOR, s).read).toBe(s * n);
@@ -70,11 +70,11 @@ describe('pages', () => {
     },
   );
 
-  it('[HA4] a cursor shows each row that stays exactly once, whatever is inserted or deleted', () => {
+  it('[HA4] a cursor shows each row that stays exactly once, whatever is inserted or deleted', async () => {
     const flips = fc.array(fc.uniqueArray(fc.integer({ min: 1, max: 60 }), { maxLength: 5 }), {
       maxLength: 8,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(upTo(60)), flips, fc.integer({ min: 1, max: 9 }), (first, rounds, size) => {
         const { seen } = walk(first, CURSOR, size, (table, page) =>
           upTo(60).filter((id) => table.includes(id) !== (rounds.at(page) ?? []).includes(id)),

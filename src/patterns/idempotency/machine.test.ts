@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine/index';
@@ -17,8 +17,8 @@ const events: fc.Arbitrary<KeyEvent> = fc.oneof(
 const MODES = ['unknown', 'inFlight', 'done'] as const;
 
 describe('the machine of a key', () => {
-  it("[MA1] the table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[MA1] the table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...MODES), fc.array(events, { maxLength: 20 }), (start, path) => {
         let snapshot = machine.resolveState({ value: start });
         let mode: KeyStateName = start;
@@ -31,8 +31,8 @@ describe('the machine of a key', () => {
     );
   });
 
-  it('is what the store goes by: a key is always in the mode the machine says', () => {
-    fc.assert(
+  it('is what the store goes by: a key is always in the mode the machine says', async () => {
+    await fc.assert(
       fc.property(fc.array(events, { maxLength: 20 }), (path) => {
         const store = createKeyStore();
         let mode: KeyStateName = 'unknown';

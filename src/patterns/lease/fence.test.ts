@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   acquire,
@@ -84,10 +84,10 @@ describe('a fence', () => {
     return object.lost;
   }
 
-  it('[LE12] [LE14] loses nothing in any order of reads and writes, and something in some without its rules', () => {
+  it('[LE12] [LE14] loses nothing in any order of reads and writes, and something in some without its rules', async () => {
     const steps = fc.array(fc.tuple(fc.integer({ min: 1, max: 4 }), fc.boolean()), { maxLength: 30 });
     const lost = { ignoring: 0, writesOnly: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (order) => {
         expect(lostIn(order, RULES)).toBe(0);
         lost.ignoring += Math.min(1, lostIn(order, NO_FENCE));

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   acquire,
@@ -143,9 +143,9 @@ describe('mutual exclusion', () => {
     { minLength: 20, maxLength: 120 },
   );
 
-  it('[LE9] holds whatever is slow, while clocks run less than TTL ÷ trust apart, and not beyond', () => {
+  it('[LE9] holds whatever is slow, while clocks run less than TTL ÷ trust apart, and not beyond', async () => {
     let broken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(moves, (order) => {
         // 100 ÷ 80 = 1.25. A holder whose clock is slower by slightly less than this factor is still safe.
         expect(mostAtOnce(order, [1, 0.81, 1.2], 100)).toBeLessThan(2);

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine';
@@ -14,8 +14,8 @@ const events: fc.Arbitrary<LeaseEvent> = fc.oneof(
 );
 
 describe('the machine of a lease', () => {
-  it("[LE5] [MA1] the table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[LE5] [MA1] the table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...MODES), fc.array(events, { maxLength: 40 }), (start, path) => {
         let snapshot = leaseMachine.resolveState({ value: start });
         let mode: LeaseStateName = start;

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { checkHistory, contradicted, createRegisterTold, registerModel, type Operation } from './index';
 import type { RegisterCommand } from './register';
@@ -43,9 +43,9 @@ function historyOf(all: readonly Drawn[]): Operation<RegisterCommand>[] {
   });
 }
 
-it('[LIN19] the first value that took the place of a known one is found among hundreds', () => {
+it('[LIN19] the first value that took the place of a known one is found among hundreds', async () => {
   const operation = fc.record({ value: fc.nat(299), from: fc.nat(50), known: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { minLength: 300, maxLength: 600 }), (all) => {
       const register = createRegisterTold(INITIAL);
       const told = new Map([[INITIAL, { endUs: -1, callUs: -1 }]]);
@@ -65,9 +65,9 @@ it('[LIN19] the first value that took the place of a known one is found among hu
   );
 });
 
-it('[LIN19] an operation contradicts others exactly when the history is not linearizable', () => {
+it('[LIN19] an operation contradicts others exactly when the history is not linearizable', async () => {
   let broken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(drawn, { minLength: 2, maxLength: 9 }), (all) => {
       const history = historyOf(all);
       const register = createRegisterTold(INITIAL);

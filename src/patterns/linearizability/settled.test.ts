@@ -1,6 +1,6 @@
 // @quick
 /** Compares the check of a growing history in parts with the check of the whole history. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { checkHistory, keyValueModel, settledPart, type KeyValueCommand, type Operation } from '.';
 import { happened, SUBJECTS } from './testing/objects';
@@ -28,9 +28,9 @@ function asKnownAfter<C>(byCall: readonly Operation<C>[], calls: number): Operat
     );
 }
 
-it('[LIN20] what was settled by an operation that was alone need not be looked at again', () => {
+it('[LIN20] what was settled by an operation that was alone need not be looked at again', async () => {
   const seen = { whole: 0, brokenBefore: 0, brokenAfter: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(operationsOnKey, fc.nat(13), (operations, calls) => {
       const byCall = operations.toSorted((a, b) => a.calledAt - b.calledAt);
       const settled = settledPart(asKnownAfter(byCall, calls));

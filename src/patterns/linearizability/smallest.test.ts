@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   checkHistory,
@@ -71,9 +71,9 @@ describe('[LIN18] the smallest part', () => {
     expect(smallest([put(1, 0, 1), get(1, 2, 3)])).toEqual([0, 1]);
   });
 
-  it('is broken, and without any one of it, and what was read from that, it is not', () => {
+  it('is broken, and without any one of it, and what was read from that, it is not', async () => {
     const operation = fc.record({ isPut: fc.boolean(), told: fc.nat(12), at: fc.nat(60), took: fc.nat(12) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 14 }), (parts) => {
         const history = parts.map(({ isPut, told, at, took }, i) =>
           isPut

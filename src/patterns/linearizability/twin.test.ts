@@ -1,13 +1,13 @@
 // @quick
 /** Compares the checker with a simple reference, and with histories that are known to be possible. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkHistory, type Operation } from '.';
 import { SUBJECTS, doubtful, flawOf, happened, isLinearizable } from './testing/objects';
 
 describe.each(SUBJECTS)('$name', (subject) => {
-  it('[LIN1] [LIN3] [LIN5] a history that happened is linearizable, in the order that comes back', () => {
-    fc.assert(
+  it('[LIN1] [LIN3] [LIN5] a history that happened is linearizable, in the order that comes back', async () => {
+    await fc.assert(
       fc.property(happened(subject, { maxLength: 14 }, 25), (operations) => {
         const verdict = checkHistory(subject.model, operations);
         expect(verdict.verdict).toBe('linearizable');
@@ -17,9 +17,9 @@ describe.each(SUBJECTS)('$name', (subject) => {
     );
   });
 
-  it('[LIN1] [LIN2] [LIN3] agrees with a twin that tries all orders', () => {
+  it('[LIN1] [LIN2] [LIN3] agrees with a twin that tries all orders', async () => {
     const verdicts = new Set<boolean>();
-    fc.assert(
+    await fc.assert(
       fc.property(doubtful(subject, 6), (operations) => {
         const expected = isLinearizable(subject, operations);
         verdicts.add(expected);
@@ -33,8 +33,8 @@ describe.each(SUBJECTS)('$name', (subject) => {
     expect(verdicts.size).toBe(2);
   });
 
-  it('[LIN6] [LIN7] a history breaks at the return of the misfit, and not before', () => {
-    fc.assert(
+  it('[LIN6] [LIN7] a history breaks at the return of the misfit, and not before', async () => {
+    await fc.assert(
       fc.property(doubtful(subject, 6), (operations) => {
         const verdict = checkHistory(subject.model, operations);
         if (verdict.verdict !== 'notLinearizable') return;
@@ -73,8 +73,8 @@ describe('one hundred operations, some ten at a time', () => {
   // A queue with dequeues of unknown outcome may take longer, because they may have removed any value.
   const subjects = SUBJECTS.filter(({ name }) => !name.startsWith('queue'));
 
-  it.each(subjects)('[LIN1] $name: checked in few steps', (subject) => {
-    fc.assert(
+  it.each(subjects)('[LIN1] $name: checked in few steps', async (subject) => {
+    await fc.assert(
       fc.property(happened(subject, { minLength: 100, maxLength: 100 }, 50), (operations) => {
         const verdict = checkHistory(subject.model, operations);
         expect(verdict.verdict).toBe('linearizable');

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { and, setup, transition, type AnyStateMachine } from 'xstate';
 import { changeOf, compileMachine, nextState, type CompiledMachine } from './index';
@@ -98,8 +98,8 @@ describe('nextMode', () => {
   const compiledDoor = compileMachine(door);
   const compiledLamp = compileMachine(lamp);
 
-  it("[MA1] follows XState's transition over every path of the door", () => {
-    fc.assert(
+  it("[MA1] follows XState's transition over every path of the door", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('shut', 'open'),
         fc.array(doorEvents, { maxLength: 30, size: 'max' }),
@@ -116,8 +116,8 @@ describe('nextMode', () => {
     );
   });
 
-  it("[MA1] follows XState's transition over every path of the lamp", () => {
-    fc.assert(
+  it("[MA1] follows XState's transition over every path of the lamp", async () => {
+    await fc.assert(
       fc.property(fc.array(lampEvents, { maxLength: 30, size: 'max' }), (events) => {
         let snapshot = lamp.resolveState({ value: 'off' });
         let mode: 'off' | 'dim' | 'bright' = 'off';

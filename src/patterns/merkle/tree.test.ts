@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { childrenOf, createTree, DEPTH, differing, digestsOf, FAN_OUT, leafOf, LEAVES, type Tree } from '.';
 
@@ -29,16 +29,16 @@ describe('Merkle trees', () => {
     expect(Math.min(...used)).toBe(0);
   });
 
-  it('[MT2] are the same for the same content in any order', () => {
-    fc.assert(
+  it('[MT2] are the same for the same content in any order', async () => {
+    await fc.assert(
       fc.property(content, (pairs) => {
         expect(createTree([...pairs].reverse())).toEqual(createTree(pairs));
       }),
     );
   });
 
-  it('[MT3] [MT4] find the leaves that differ, level by level', () => {
-    fc.assert(
+  it('[MT3] [MT4] find the leaves that differ, level by level', async () => {
+    await fc.assert(
       fc.property(content, content, (a, b) => {
         const [mine, theirs] = [new Map(a), new Map(b)];
         const keys = [...new Set([...mine.keys(), ...theirs.keys()])];

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   commit,
@@ -163,14 +163,17 @@ function relayed(followsLog: boolean, inputs: readonly { do: string; n: number }
 }
 
 describe('laws', () => {
-  it.each([true, false])('all that is committed is published, and nothing else: by the log %s', (log) => {
-    fc.assert(
-      fc.property(fc.array(input, { maxLength: 60 }), (inputs) => {
-        const { published, changes } = relayed(log, inputs);
-        expect([...new Set(published)].sort()).toEqual([...changes].sort());
-      }),
-    );
-  });
+  it.each([true, false])(
+    'all that is committed is published, and nothing else: by the log %s',
+    async (log) => {
+      await fc.assert(
+        fc.property(fc.array(input, { maxLength: 60 }), (inputs) => {
+          const { published, changes } = relayed(log, inputs);
+          expect([...new Set(published)].sort()).toEqual([...changes].sort());
+        }),
+      );
+    },
+  );
 
   it('some of it more than once, when the relay crashes', () => {
     const inputs = ['begin', 'commit', 'relay', 'relay', 'crash'].map((name) => ({ do: name, n: 0 }));

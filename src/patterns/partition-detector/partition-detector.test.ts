@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   createDetector,
@@ -52,10 +52,10 @@ function reached(works: Works, from: string): string[] {
 const isWhole: Works = () => true;
 
 describe('sides', () => {
-  it('[PD1] [PD2] [PD3] [PD4] are what links that work both ways reach, whichever are cut', () => {
+  it('[PD1] [PD2] [PD3] [PD4] are what links that work both ways reach, whichever are cut', async () => {
     const links = fc.array(fc.integer({ min: 0, max: 99 }), { minLength: 25, maxLength: 25 });
     const sizes = new Set<number>();
-    fc.assert(
+    await fc.assert(
       fc.property(links, fc.integer({ min: 20, max: 90 }), (drawn, share) => {
         const works: Works = (from, to) => (drawn[NODES.indexOf(from) * 5 + NODES.indexOf(to)] ?? 0) < share;
         const all = detectors();

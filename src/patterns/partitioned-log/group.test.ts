@@ -5,7 +5,7 @@
  * - KF-2, KF-4: computed.
  * - KF-3: follows from the definitions.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   allJoined,
@@ -56,13 +56,13 @@ describe('assignment', () => {
     expect([...owners].sort()).toEqual(owners);
   });
 
-  it('[PL20] [PL23] GT KF-1: min(P, C) have work, each partition one owner, as even as can be', () => {
+  it('[PL20] [PL23] GT KF-1: min(P, C) have work, each partition one owner, as even as can be', async () => {
     const sizes = fc.tuple(
       fc.integer({ min: 1, max: 30 }),
       fc.integer({ min: 1, max: 12 }),
       fc.integer({ min: 1, max: 12 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...ASSIGNORS), sizes, (assignor, [partitions, from, to]) => {
         const before = assign(assignor, partitions, members(from));
         const owners = assign(assignor, partitions, members(to), before);
@@ -140,8 +140,8 @@ describe('commits', () => {
 });
 
 describe('numbers that arrive', () => {
-  it('[PL31] [PL32] are counted as a set would, with room for what is missing alone', () => {
-    fc.assert(
+  it('[PL31] [PL32] are counted as a set would, with room for what is missing alone', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 30 })), (numbers) => {
         const arrivals = createArrivals();
         const seen = new Set<number>();

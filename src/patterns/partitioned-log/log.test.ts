@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   admits,
@@ -110,9 +110,9 @@ describe('the log', () => {
     expect(startOfEpoch(createPartitionLog(), 1)).toBe(0);
   });
 
-  it('[PL4] after any cut it is the log it was then', () => {
+  it('[PL4] after any cut it is the log it was then', async () => {
     const lengths = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(lengths, fc.nat(60), (sizes, at) => {
         const log = createPartitionLog();
         for (const size of sizes)

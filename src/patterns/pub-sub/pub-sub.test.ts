@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   acknowledge,
@@ -131,13 +131,13 @@ describe('a subscription', () => {
     expect(subscription.lost).toBe(6 - left.length);
   });
 
-  it('[PS2] accounts for every message, whatever happens', () => {
+  it('[PS2] accounts for every message, whatever happens', async () => {
     const step = fc.oneof(
       fc.record({ do: fc.constant('publish' as const), n: fc.integer({ min: 1, max: 3 }) }),
       fc.record({ do: fc.constantFrom('acknowledge', 'fail'), n: fc.integer({ min: 1, max: 60 }) }),
       fc.record({ do: fc.constantFrom('send', 'disconnect', 'reconnect'), n: fc.constant(0) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom<Lifetime>('ephemeral', 'resuming', 'durable'),
         fc.integer({ min: 0, max: 3 }),

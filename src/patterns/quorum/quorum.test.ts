@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   vectorClockOf,
@@ -208,7 +208,7 @@ describe('versions', () => {
     expect(supersedes('lastWriteWins', a, b)).toBe(false);
   });
 
-  it.each(RULES)('[QS8] merging: any order, any grouping, and twice is once: %s', (rule) => {
+  it.each(RULES)('[QS8] merging: any order, any grouping, and twice is once: %s', async (rule) => {
     const lists = fc
       .tuple(history(rule), fc.array(fc.nat(2), { minLength: 9, maxLength: 9 }))
       .map(([written, of]) => {
@@ -220,7 +220,7 @@ describe('versions', () => {
         return [part(0), part(1), part(2)];
       });
     const merge = (a: readonly Version[], b: readonly Version[]): Version[] => mergeVersions(rule, a, b);
-    fc.assert(
+    await fc.assert(
       fc.property(lists, ([a, b, c]) => {
         expect(merge(a, b)).toEqual(merge(b, a));
         expect(merge(a, a)).toEqual(a);
@@ -231,8 +231,8 @@ describe('versions', () => {
     );
   });
 
-  it('[QS6] vector clocks keep exactly the writes that no other writer had seen', () => {
-    fc.assert(
+  it('[QS6] vector clocks keep exactly the writes that no other writer had seen', async () => {
+    await fc.assert(
       fc.property(history('vectorClocks'), (written) => {
         const left = newestOf(
           'vectorClocks',
@@ -246,8 +246,8 @@ describe('versions', () => {
     );
   });
 
-  it('[QS9] a write that has seen all siblings supersedes them', () => {
-    fc.assert(
+  it('[QS9] a write that has seen all siblings supersedes them', async () => {
+    await fc.assert(
       fc.property(history('vectorClocks'), (written) => {
         const siblings = newestOf(
           'vectorClocks',

@@ -1,6 +1,6 @@
 // @quick
 /** The shown functions write some rules out. These tests tie them to the other places that apply the same rule. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { configOf, jointConfig, reachedByMajority, votersOf } from './config';
 import type { Context } from './context';
@@ -20,9 +20,9 @@ function serverOf(role: RaftServer['role'], halfIsEnough = false): RaftServer {
   return { ...createServer('s1', { ...SETTINGS, halfIsEnough, noOp: false }, ids(6)), role };
 }
 
-it('a vote and a pre-vote agree on which logs are up to date', () => {
+it('a vote and a pre-vote agree on which logs are up to date', async () => {
   const upTo3 = fc.nat(3);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(upTo3, { maxLength: 3 }), upTo3, upTo3, (terms, lastLogTerm, lastLogIndex) => {
       const [vote, preVote] = (['requestVote', 'preVote'] as const).map((type) => {
         const server = serverOf('follower');
@@ -40,9 +40,9 @@ it('a vote and a pre-vote agree on which logs are up to date', () => {
   );
 });
 
-it('a candidate wins exactly when a majority of each set of members has voted for it', () => {
+it('a candidate wins exactly when a majority of each set of members has voted for it', async () => {
   const others = fc.shuffledSubarray(ids(6).slice(1), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(configs, fc.boolean(), others, (config, halfIsEnough, voters) => {
       const server = { ...serverOf('candidate', halfIsEnough), config, votes: ['s1'] };
       for (const voter of voters)
@@ -53,11 +53,11 @@ it('a candidate wins exactly when a majority of each set of members has voted fo
   );
 });
 
-it('a leader commits exactly what a majority of each set of members has', () => {
+it('a leader commits exactly what a majority of each set of members has', async () => {
   const LAST = 4;
   const matches = fc.array(fc.integer({ min: 1, max: LAST }), { minLength: 6, maxLength: 6 });
   const withLeader = configs.filter((config) => votersOf(config).includes('s1'));
-  fc.assert(
+  await fc.assert(
     fc.property(withLeader, fc.boolean(), matches, (config, halfIsEnough, indexes) => {
       const server = { ...serverOf('leader', halfIsEnough), config, configIndex: LAST + 1 };
       const matchOf = (id: string): number => (id === 's1' ? LAST : indexes[ids(6).indexOf(id)]);

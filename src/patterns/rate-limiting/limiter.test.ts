@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyPlain, findNonPlainData } from '../../kernel/plain';
 import { headersOf } from './headers';
@@ -33,16 +33,16 @@ function timesOf(gaps: readonly number[], { limit, periodUs }: LimiterSettings):
 describe.each(ALGORITHMS)('%s', (algorithm) => {
   const settings = anySettings(fc.constant(algorithm));
 
-  it('[RL1] allows the first request', () => {
-    fc.assert(
+  it('[RL1] allows the first request', async () => {
+    await fc.assert(
       fc.property(settings, fc.nat(1e9), (own, nowUs) => {
         expect(admit(createLimiter(own, nowUs), own, nowUs).allowed).toBe(true);
       }),
     );
   });
 
-  it('[RL2] decides as if refused requests had never come', () => {
-    fc.assert(
+  it('[RL2] decides as if refused requests had never come', async () => {
+    await fc.assert(
       fc.property(settings, anyGaps, (own, gaps) => {
         const admitted = admittedAt(own, timesOf(gaps, own));
         expect(admittedAt(own, admitted)).toEqual(admitted);
@@ -50,8 +50,8 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
     );
   });
 
-  it('[RL3] stands still while the clock is behind', () => {
-    fc.assert(
+  it('[RL3] stands still while the clock is behind', async () => {
+    await fc.assert(
       fc.property(settings, anyGaps, fc.integer({ min: 1, max: 5 * SEC }), (own, gaps, backUs) => {
         const atUs = 10 * SEC;
         const asked = timesOf(gaps, own).map((us) => us + atUs);
@@ -68,8 +68,8 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
     );
   });
 
-  it('[RL17] tells exactly when the next request is allowed', () => {
-    fc.assert(
+  it('[RL17] tells exactly when the next request is allowed', async () => {
+    await fc.assert(
       fc.property(settings, anyGaps, (own, gaps) => {
         const limiter = createLimiter(own, 0);
         for (const us of timesOf(gaps, own)) {
@@ -83,8 +83,8 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
     );
   });
 
-  it('allows exactly when there is no wait, and then counts as `charge` does', () => {
-    fc.assert(
+  it('allows exactly when there is no wait, and then counts as `charge` does', async () => {
+    await fc.assert(
       fc.property(settings, anyGaps, (own, gaps) => {
         const [asked, charged] = [createLimiter(own, 0), createLimiter(own, 0)];
         for (const us of timesOf(gaps, own)) {
@@ -97,8 +97,8 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
     );
   });
 
-  it('[RL17] tells how many more are allowed at once', () => {
-    fc.assert(
+  it('[RL17] tells how many more are allowed at once', async () => {
+    await fc.assert(
       fc.property(settings, anyGaps, (own, gaps) => {
         const limiter = createLimiter(own, 0);
         for (const us of timesOf(gaps, own)) {
@@ -111,8 +111,8 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
     );
   });
 
-  it('[RL5] after the reset time it is as good as new, and not before', () => {
-    fc.assert(
+  it('[RL5] after the reset time it is as good as new, and not before', async () => {
+    await fc.assert(
       fc.property(settings, anyGaps, (own, gaps) => {
         const limiter = createLimiter(own, 0);
         for (const us of timesOf(gaps, own)) admit(limiter, own, us);
@@ -144,8 +144,8 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
 });
 
 describe('GT L-2', () => {
-  it('[RL16] GCRA allows what a token bucket allows, request by request', () => {
-    fc.assert(
+  it('[RL16] GCRA allows what a token bucket allows, request by request', async () => {
+    await fc.assert(
       fc.property(anySettings(fc.constant('tokenBucket')), anyGaps, (own, gaps) => {
         const twin: LimiterSettings = { ...own, algorithm: 'gcra' };
         const [bucket, gcra] = [createLimiter(own, 0), createLimiter(twin, 0)];
@@ -154,8 +154,8 @@ describe('GT L-2', () => {
     );
   });
 
-  it('[RL8] and so does the leaky bucket, which also holds them', () => {
-    fc.assert(
+  it('[RL8] and so does the leaky bucket, which also holds them', async () => {
+    await fc.assert(
       fc.property(anySettings(fc.constant('tokenBucket')), anyGaps, (own, gaps) => {
         const asked = timesOf(gaps, own);
         expect(admittedAt({ ...own, algorithm: 'leakyBucket' }, asked)).toEqual(admittedAt(own, asked));
@@ -168,8 +168,8 @@ describe('what they promise', () => {
   const within = (admitted: readonly number[], fromUs: number, toUs: number): number =>
     admitted.filter((us) => us >= fromUs && us < toUs).length;
 
-  it('[RL6] token bucket: burst + what has come in, in any stretch', () => {
-    fc.assert(
+  it('[RL6] token bucket: burst + what has come in, in any stretch', async () => {
+    await fc.assert(
       fc.property(anySettings(fc.constant('tokenBucket')), anyGaps, (own, gaps) => {
         const admitted = admittedAt(own, timesOf(gaps, own));
         for (const [i, from] of admitted.entries()) {
@@ -182,8 +182,8 @@ describe('what they promise', () => {
     );
   });
 
-  it('[RL9] leaky bucket: one interval apart, and in the order they came', () => {
-    fc.assert(
+  it('[RL9] leaky bucket: one interval apart, and in the order they came', async () => {
+    await fc.assert(
       fc.property(anySettings(fc.constant('leakyBucket')), anyGaps, (own, gaps) => {
         const limiter = createLimiter(own, 0);
         const out: number[] = [];
@@ -198,8 +198,8 @@ describe('what they promise', () => {
     );
   });
 
-  it('[RL10] fixed window: the limit in each window', () => {
-    fc.assert(
+  it('[RL10] fixed window: the limit in each window', async () => {
+    await fc.assert(
       fc.property(anySettings(fc.constant('fixedWindow')), anyGaps, (own, gaps) => {
         const admitted = admittedAt(own, timesOf(gaps, own));
         for (const us of admitted) {
@@ -210,8 +210,8 @@ describe('what they promise', () => {
     );
   });
 
-  it('[RL11] sliding log: allows exactly while fewer than the limit are younger than the period', () => {
-    fc.assert(
+  it('[RL11] sliding log: allows exactly while fewer than the limit are younger than the period', async () => {
+    await fc.assert(
       fc.property(anySettings(fc.constant('slidingLog')), anyGaps, (own, gaps) => {
         const limiter = createLimiter(own, 0);
         const admitted: number[] = [];
@@ -225,8 +225,8 @@ describe('what they promise', () => {
     );
   });
 
-  it('[RL12] [RL13] [RL14] sliding counter: allows exactly while its estimate has room', () => {
-    fc.assert(
+  it('[RL12] [RL13] [RL14] sliding counter: allows exactly while its estimate has room', async () => {
+    await fc.assert(
       fc.property(anySettings(fc.constant('slidingCounter')), anyGaps, (own, gaps) => {
         const limiter = createLimiter(own, 0);
         const admitted: number[] = [];

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readJson } from './json';
 
@@ -16,8 +16,8 @@ function problemOf(text: string): string {
 }
 
 describe('JSON', () => {
-  it('is read as every other program reads it', () => {
-    fc.assert(
+  it('is read as every other program reads it', async () => {
+    await fc.assert(
       fc.property(fc.json(), fc.nat(4), (text, indent) => {
         const value: unknown = JSON.parse(text);
         expect(valueOf(text)).toEqual(value);
@@ -27,8 +27,8 @@ describe('JSON', () => {
     );
   });
 
-  it('has texts of any signs, and fields of any name', () => {
-    fc.assert(
+  it('has texts of any signs, and fields of any name', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 20 }), (text) => {
         const own = JSON.parse(`{${JSON.stringify(text)}:1}`) as unknown;
         expect(valueOf(JSON.stringify([text, own]))).toEqual([text, own]);
@@ -88,8 +88,8 @@ describe('what is no JSON is refused with its place and its cause', () => {
     expect(problemOf(text)).toBe(problem);
   });
 
-  it('never throws, and goes on to the end of what it is given in no time', () => {
-    fc.assert(
+  it('never throws, and goes on to the end of what it is given in no time', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.json(), fc.nat(), (junk, json, at) => {
         const place = at % (json.length + 1);
         const read = readJson(json.slice(0, place) + junk + json.slice(place));

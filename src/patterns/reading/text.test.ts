@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { placeIn, readText } from './text';
 
@@ -14,11 +14,11 @@ const little = (text: string): Buffer => Buffer.from(text, 'utf16le');
 const big = (text: string): Buffer => little(text).swap16();
 
 describe('bytes', () => {
-  it('are the text that was saved, in UTF-8 and UTF-16, with a mark and without', () => {
+  it('are the text that was saved, in UTF-8 and UTF-16, with a mark and without', async () => {
     const texts = fc
       .string({ unit: 'grapheme', minLength: 1, maxLength: 60 })
       .filter((text) => !/[\0\uFEFF]/.test(text));
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const marked = `\uFEFF${text}`;
         for (const bytes of [Buffer.from(text), Buffer.from(marked), little(marked), big(marked)])

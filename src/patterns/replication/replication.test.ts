@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition, type AnyStateMachine } from 'xstate';
 import { nextState, type CompiledMachine } from '../machine/index';
@@ -87,10 +87,10 @@ describe('the log', () => {
     expect(receive(old, signOfLife).discarded).toBe(0);
   });
 
-  it('[RP5] is the same in whatever order shipments come, and however often', () => {
+  it('[RP5] is the same in whatever order shipments come, and however often', async () => {
     const some = fc.integer({ min: 0, max: 5 });
     const arrivals = fc.array(fc.nat(1_000), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(some, some, some, some, arrivals, (first, third, common, own, order) => {
         const primary = storeOf(first, 0, third);
         // The replica has a part of the first term, and then other entries of a second term.

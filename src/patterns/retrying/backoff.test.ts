@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { backoffUs, type Backoff, type BackoffSettings } from './index';
 
@@ -48,7 +48,7 @@ describe('backoff', () => {
     expect(waits(backoff, 0.5, 4)).toEqual(half);
   });
 
-  it('[RT2] no wait is negative, broken, or beyond the cap', () => {
+  it('[RT2] no wait is negative, broken, or beyond the cap', async () => {
     const any = fc.record({
       backoff: fc.constantFrom(...backoffs),
       baseUs: fc.nat(10_000_000),
@@ -57,7 +57,7 @@ describe('backoff', () => {
       previousUs: fc.nat(10_000_000),
       probability: fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(any, ({ failed, previousUs, probability, ...one }) => {
         const us = backoffUs(one, failed, previousUs, () => probability);
         expect(Number.isInteger(us)).toBe(true);

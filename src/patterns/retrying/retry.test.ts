@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { STATUSES, type Status } from '../../kernel/network/message';
 import { earn, spend, type BudgetSettings } from './budget';
@@ -89,9 +89,9 @@ describe('budget', () => {
     expect(tokensIn(budget)).toBe(3);
   });
 
-  it('[RT9] GT 10.2: retries are at most a share of the requests, and what was stored', () => {
+  it('[RT9] GT 10.2: retries are at most a share of the requests, and what was stored', async () => {
     const turns = fc.array(fc.boolean(), { maxLength: 400 });
-    fc.assert(
+    await fc.assert(
       fc.property(turns, fc.constantFrom(0, 0.1, 0.25, 1), (all, budgetRatio) => {
         const own = { budgetRatio, budgetTokens: 5 };
         const budget = createBudget(own);

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine';
@@ -42,12 +42,12 @@ describe('a trial', () => {
     expect(rollout).toEqual(createRollout('onTrial'));
   });
 
-  it("[RO3] [MA1] follows XState's transition over every path", () => {
+  it("[RO3] [MA1] follows XState's transition over every path", async () => {
     const events: fc.Arbitrary<RolloutEvent> = fc.oneof(
       fc.record({ type: fc.constantFrom('start' as const, 'refused' as const) }),
       fc.record({ type: fc.constant('checked' as const), enoughBad: fc.boolean(), enoughGood: fc.boolean() }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(events, { maxLength: 40 }), (path) => {
         let mode: RolloutStateName = 'everywhere';
         let snapshot = machine.resolveState({ value: mode });

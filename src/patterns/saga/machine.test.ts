@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine/index';
@@ -18,8 +18,8 @@ const events: fc.Arbitrary<SagaEvent> = fc.oneof(
 const STARTS = ['forward', 'committed', 'compensating', 'needsPerson'] as const;
 
 describe('the machine of a saga', () => {
-  it("[MA1] the table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[MA1] the table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...STARTS),
         fc.array(events, { maxLength: 30, size: 'max' }),

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { leftAfter, nextEvent } from './choreography';
 import { createBooks, isDirty, perform, readLatest, worthOf, type Books, type Command } from './participant';
@@ -49,8 +49,8 @@ describe('books', () => {
     { maxLength: 30, size: 'max' },
   );
 
-  it('[SG11] [SG13] nothing appears or disappears, whatever comes however often', () => {
-    fc.assert(
+  it('[SG11] [SG13] nothing appears or disappears, whatever comes however often', async () => {
+    await fc.assert(
       fc.property(commands, (all) => {
         const books = createBooks(2, 50);
         for (const { saga, does } of all) {

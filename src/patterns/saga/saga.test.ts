@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { appendToLog, createLog } from '../../kernel/plain';
 import type { SagaEventType } from './machine';
@@ -159,8 +159,8 @@ function live(life: readonly string[]): { saga: Saga; entries: SagaEntry[]; undo
 }
 
 describe('whatever happens', () => {
-  it('[SG10] the log replayed is the saga, at any length', () => {
-    fc.assert(
+  it('[SG10] the log replayed is the saga, at any length', async () => {
+    await fc.assert(
       fc.property(lives, (life) => {
         const { saga, entries } = live(life);
         const log = createLog<SagaEntry>();
@@ -170,8 +170,8 @@ describe('whatever happens', () => {
     );
   });
 
-  it('[SG5] [SG8] it asks, has ended, or says what is left; undone is in reverse order and never past the pivot', () => {
-    fc.assert(
+  it('[SG5] [SG8] it asks, has ended, or says what is left; undone is in reverse order and never past the pivot', async () => {
+    await fc.assert(
       fc.property(lives, (life) => {
         const { saga, undone } = live(life);
         const ways = [asks(saga).length > 0, hasEnded(saga), leftOf(saga, ORDER_SAGA).length > 0];

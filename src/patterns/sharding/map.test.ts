@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine/index';
@@ -66,11 +66,11 @@ describe('a map', () => {
     for (const map of [hash, consistent]) expect(ownersBetween(map, 0, 2).sort()).toEqual(FOUR);
   });
 
-  it('[SH4] a reassigned part has a new owner and epoch, and nothing else changes', () => {
+  it('[SH4] a reassigned part has a new owner and epoch, and nothing else changes', async () => {
     const span = fc
       .tuple(fc.nat(999), fc.nat(999))
       .map(([a, b]) => ({ from: Math.min(a, b), to: Math.max(a, b) + 1 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(span, fc.constantFrom(...FIVE)), { maxLength: 8 }), (changes) => {
         let map = firstMap(rules('range'), FOUR);
         const known = Array.from({ length: 1000 }, (_, key) => ({ ...rangeAt(map, key) }));
@@ -176,8 +176,8 @@ describe('the machine of a move', () => {
     fc.record({ type: fc.constant('told'), bothKnow: fact }),
   );
 
-  it("[MA1] the table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[MA1] the table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(fc.array(events, { maxLength: 40, size: 'max' }), (path) => {
         let snapshot = machine.resolveState({ value: 'idle' });
         let mode: MoveStateName = 'idle';

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   createHedging,
@@ -66,9 +66,9 @@ describe('hedging', () => {
     expect(hedging.delayUs).toBeGreaterThan(1_000);
   });
 
-  it('[TT4] copies stay a share of the requests, and what was stored', () => {
+  it('[TT4] copies stay a share of the requests, and what was stored', async () => {
     const limited = { ...settings, budget: true };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { maxLength: 300 }), (lates) => {
         const hedging = createHedging(limited);
         let copies = 0;
@@ -89,9 +89,9 @@ describe('hedging', () => {
 });
 
 describe('gathering', () => {
-  it('[TT5] [TT6] [TT7] answers with the part that was wanted last, or as soon as too few can come', () => {
+  it('[TT5] [TT6] [TT7] answers with the part that was wanted last, or as soon as too few can come', async () => {
     const ends = fc.array(fc.boolean(), { minLength: 1, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(ends, fc.option(fc.integer({ min: 1, max: 14 })), (goods, enough) => {
         const gathering = startGathering(goods.length, enough);
         const wanted = Math.min(goods.length, enough ?? goods.length);

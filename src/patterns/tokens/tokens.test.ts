@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { base64url, jwtVerify, SignJWT, UnsecuredJWT } from 'jose';
 import { describe, expect, it } from 'vitest';
 import { decodeBytes, decodeJson, encodeBytes, encodeJson } from './base64url';
@@ -62,8 +62,8 @@ describe('the format', () => {
     expect(good).toBe(await theirs.sign(base64url.decode(KEY)));
   });
 
-  it('encodes and decodes any bytes and any text', () => {
-    fc.assert(
+  it('encodes and decodes any bytes and any text', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), fc.string({ unit: 'grapheme' }), (bytes, text) => {
         expect(encodeBytes(bytes)).toBe(base64url.encode(bytes));
         expect(decodeBytes(encodeBytes(bytes))).toEqual(bytes);

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextState } from '../machine/index';
@@ -33,8 +33,8 @@ const toParticipant: fc.Arbitrary<ParticipantEvent> = fc.oneof(
 );
 
 describe('the machines', () => {
-  it("[MA1] the coordinator's table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[MA1] the coordinator's table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('asking' as const, 'finding' as const, 'committed' as const),
         fc.array(toCoordinator, { maxLength: 30, size: 'max' }),
@@ -51,8 +51,8 @@ describe('the machines', () => {
     );
   });
 
-  it("[MA1] the participant's table follows XState's transition over every path", () => {
-    fc.assert(
+  it("[MA1] the participant's table follows XState's transition over every path", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('working' as const, 'prepared' as const, 'leading' as const),
         fc.array(toParticipant, { maxLength: 30, size: 'max' }),

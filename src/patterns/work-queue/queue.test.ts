@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   accept,
@@ -236,8 +236,8 @@ const anyRules = fc.record({
 });
 
 describe('laws', () => {
-  it('[WQ1] every message accepted is in exactly one place, whatever happens', () => {
-    fc.assert(
+  it('[WQ1] every message accepted is in exactly one place, whatever happens', async () => {
+    await fc.assert(
       fc.property(anyRules, fc.array(input, { maxLength: 80 }), (own, inputs) => {
         const queue = createWorkQueue();
         let nowUs = 0;
@@ -266,9 +266,9 @@ describe('laws', () => {
     );
   });
 
-  it('[WQ9] groups are done in their order when nothing dies', () => {
+  it('[WQ9] groups are done in their order when nothing dies', async () => {
     const ordered = { ...rules, ordered: true, maxAttempts: 1000 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(input, { maxLength: 80 }), (inputs) => {
         const queue = createWorkQueue();
         const last = new Map<number, number>();

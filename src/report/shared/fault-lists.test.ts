@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { describeFaults, mergeFaultTitles } from './fault-lists';
 import { mergeGuessTitles } from './guesses/words';
@@ -12,7 +12,7 @@ const TITLES = NAMES.flatMap((name) =>
   ),
 );
 
-it('neither drops nor invents a fault', () => {
+it('neither drops nor invents a fault', async () => {
   const expand = (phrase: string): string[] => {
     const at = phrase.search(/ (crashes|refuses|is) /);
     const [subjects, predicates] = [phrase.slice(0, at), phrase.slice(at + 1)].map((list) =>
@@ -20,7 +20,7 @@ it('neither drops nor invents a fault', () => {
     );
     return subjects.flatMap((subject) => predicates.map((predicate) => `${subject} ${predicate}`));
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(TITLES), (titles) => {
       expect(mergeFaultTitles(titles).flatMap(expand).sort()).toEqual(titles.toSorted());
     }),

@@ -1,5 +1,5 @@
 /** A report names every component that it did not break. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { drawings } from '../../builder/testing/random';
@@ -49,7 +49,7 @@ it('neither breaks nor names a node that only another variant uses', async () =>
 }, 60_000);
 
 it('names all components of a random drawing before the first fault', async () => {
-  for (const scenario of fc.sample(drawings, { numRuns: isLong ? 200 : 10, seed: 1 })) {
+  for (const scenario of await fc.sample(drawings, { numRuns: isLong ? 200 : 10, seed: 1 })) {
     const survey = await inThreadRunner(planOf(scenario))({
       does: 'survey',
       fromUs: 0,

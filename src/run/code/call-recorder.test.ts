@@ -1,5 +1,5 @@
 /** Rounding hides neither the difference between two operands nor a change. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CallRecorder } from './call-recorder';
 
@@ -27,9 +27,9 @@ it('adds only the digits that tell two operands apart', () => {
   expect(compared('deadlineUs', 2_583_120, 2_590_340)).toEqual(['2.583 s', '2.59 s']);
 });
 
-it('writes close numbers differently, as operands and in a change', () => {
+it('writes close numbers differently, as operands and in a change', async () => {
   const [sizes, gaps] = [fc.integer({ min: 0, max: 1e8 }), fc.constantFrom(1, 0.01, 1e-6)];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...NAMES), sizes, gaps, (name, before, gap) => {
       const [first, second] = compared(name, before, before + gap);
       expect(first).not.toBe(second);

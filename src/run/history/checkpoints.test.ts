@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel } from '../../scenario/model/build';
@@ -96,8 +96,8 @@ describe('checkpoints', () => {
     ]);
   });
 
-  it('are found by event and by time: the last that is not beyond', () => {
-    fc.assert(
+  it('are found by event and by time: the last that is not beyond', async () => {
+    await fc.assert(
       fc.property(lists, fc.nat(520), (list, position) => {
         const last = list.filter(({ events }) => events <= position).at(-1);
         expect(checkpointAtEvent(list, position)).toBe(last);
@@ -116,8 +116,8 @@ describe('checkpoints', () => {
     expect(checkpointAtTime(list, 8_000)).toBe(list[1]);
   });
 
-  it('are put in their place, once', () => {
-    fc.assert(
+  it('are put in their place, once', async () => {
+    await fc.assert(
       fc.property(lists, fc.nat(520), (list, position) => {
         const [added] = listOf([position]);
         const longer = withCheckpoint(list, added);
@@ -130,8 +130,8 @@ describe('checkpoints', () => {
     );
   });
 
-  it('are thinned to the budget, but for the first, the last and those around the playhead', () => {
-    fc.assert(
+  it('are thinned to the budget, but for the first, the last and those around the playhead', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(5_000), { minLength: 30, maxLength: 200 }),
         fc.nat(5_000),

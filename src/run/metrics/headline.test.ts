@@ -8,8 +8,8 @@ import { PLAIN_GRID, scopeOf } from '../../scenario/lab/signals';
 import { balancing, openSession } from '../testing/sessions';
 import { lastWindow, signalsIn, signalsNow, type MeasuredRun } from './signals';
 
-describe.each(everyNth(await labsForLaws(), 2))('the headline figures of $id', ({ lab }) => {
-  it.each(freePlays(lab, [6, 12], 1).map((inputs) => ({ inputs })))(
+describe.each(everyNth(await labsForLaws(), 2))('the headline figures of $id', async ({ lab }) => {
+  it.each((await freePlays(lab, [6, 12], 1)).map((inputs) => ({ inputs })))(
     'are the signals of one period for charts and cards, which reaches across none of $inputs',
     ({ inputs }) => {
       const session = sessionOf(lab, { inputs });

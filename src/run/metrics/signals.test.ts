@@ -153,8 +153,8 @@ function expectSignals(session: Session, lab: Lab, seen: ReturnType<typeof watch
 
 const GRIDS: Grid[] = [PLAIN_GRID, { windowUs: 200_000, originUs: 3_300_000 }];
 
-describe.each(await labsForLaws())('the signals of $id', ({ lab }) => {
-  it.each(freePlays(lab, [2, 7], isLong ? 8 : 2).map((inputs) => ({ inputs })))(
+describe.each(await labsForLaws())('the signals of $id', async ({ lab }) => {
+  it.each((await freePlays(lab, [2, 7], isLong ? 8 : 2)).map((inputs) => ({ inputs })))(
     'equal a count of single requests after $inputs [K-M9]',
     ({ inputs }) => {
       const session = sessionOf(lab, { inputs });

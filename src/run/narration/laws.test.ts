@@ -3,7 +3,7 @@
  * The line on random drawings with random faults: its numbers are the run's, it tells an outage whole, and names what
  * was drawn.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { cardOf, cardsOf, groupOf } from '../../scenario/cards/cards';
@@ -101,7 +101,7 @@ function untold(heard: NarrationSample): string[] {
     : [];
 }
 
-it('the line agrees with the figures, tells an outage whole, and names only what was drawn', () => {
+it('the line agrees with the figures, tells an outage whole, and names only what was drawn', async () => {
   let outages = 0;
   const holds = (drawn: Scenario, picked: Fault[], retries: boolean): void => {
     const scenario = made(setParam(kinds, drawn, 'clients', 'retry', retries));
@@ -119,6 +119,6 @@ it('the line agrees with the figures, tells an outage whole, and names only what
     }
   };
   const faults = fc.array(fault, { minLength: 1, maxLength: 2 });
-  fc.assert(fc.property(drawings, faults, fc.boolean(), holds), { numRuns, seed: 1 });
+  await fc.assert(fc.property(drawings, faults, fc.boolean(), holds), { numRuns, seed: 1 });
   expect(outages).toBeGreaterThan(numRuns / 5);
 }, 3_600_000);

@@ -1,5 +1,5 @@
 /** Only what was drawn is named: the law, for warnings and refusals. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { cardsOf, changed, groupOf, hasHelpers } from '../../scenario/cards/cards';
@@ -46,7 +46,7 @@ function editOf(scenario: Scenario, [a, b, c, d]: number[]): { edit: Edit; advic
   };
 }
 
-it('no warning about a random drawing names a node or group that nobody drew', () => {
+it('no warning about a random drawing names a node or group that nobody drew', async () => {
   let renamed = 0;
   const holds = (begun: Scenario, steps: number[][]): void => {
     const texts: string[] = [];
@@ -64,7 +64,7 @@ it('no warning about a random drawing names a node or group that nobody drew', (
     if (lacksOf(buildModel(kinds, scenario)).some((says) => UNDRAWN.test(says))) renamed++;
   };
   const step = fc.array(fc.noBias(fc.nat(9999)), { minLength: 4, maxLength: 4 });
-  fc.assert(fc.property(drawings, fc.array(step, { minLength: 12, maxLength: 12 }), holds), {
+  await fc.assert(fc.property(drawings, fc.array(step, { minLength: 12, maxLength: 12 }), holds), {
     numRuns,
     seed: 1,
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random/random';
 import { growthOf, hasDrained } from './backlogs';
@@ -31,8 +31,8 @@ describe('a class of requests', () => {
 
   it.each([0.1, 0.25, 0.5])(
     'is cleared in under 1 of 100 runs of 90 requests while %d of it fail',
-    (share) => {
-      const draws = fc.sample(fc.noBias(fc.nat(999)), { seed: 1, numRuns: 90 * 300 });
+    async (share) => {
+      const draws = await fc.sample(fc.noBias(fc.nat(999)), { seed: 1, numRuns: 90 * 300 });
       const text = draws.map((draw) => (draw < 1000 * share ? 'x' : 'o')).join('');
       const cleared = text.match(/.{90}/g)?.filter((run) => stateOf(run) === 'recovered');
       expect(cleared?.length).toBeLessThan(3);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SeedScheduler, shardOf, type SeedBlockResult, type Seeds } from './seeds';
 
@@ -10,8 +10,8 @@ const seedsIn = ({ from, step, count }: Seeds): number[] =>
   Array.from({ length: count }, (_, index) => from + index * step);
 
 describe('shards', () => {
-  it('share the seeds out: none twice, none left out, each in its range', () => {
-    fc.assert(
+  it('share the seeds out: none twice, none left out, each in its range', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 1000 }),
         fc.integer({ min: 0, max: 300 }),
@@ -50,7 +50,7 @@ async function search(
 describe('a search', () => {
   it('ends with the lowest seed that hits, and the same count, whoever tried what and when', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.integer({ min: 10, max: 400 }), { maxLength: 4 }),
         fc.integer({ min: 1, max: 5 }),
         fc.integer({ min: 1, max: 40 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { parseInput } from '../../scenario/text/read-input';
@@ -209,8 +209,8 @@ describe('editing', () => {
     ['quiet', quiet],
   ] as const)(
     'any sequence of changes gives the run of its log; undone, the same log and the same run: %s',
-    (_name, scenario) => {
-      fc.assert(
+    async (_name, scenario) => {
+      await fc.assert(
         fc.property(userSteps, (list) => {
           const session = openSession(scenario, { stepMs: 25 });
           const past: { log: InputLog; us: number; hash: string }[] = [];

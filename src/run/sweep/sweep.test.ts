@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { builtIn } from '../../scenario/model/parts';
@@ -114,8 +114,8 @@ describe('what makes no sense is said before anything runs', () => {
 });
 
 describe('results that come as they please', () => {
-  it('are taken in order, each as soon as all before it are there', () => {
-    fc.assert(
+  it('are taken in order, each as soon as all before it are there', async () => {
+    await fc.assert(
       fc.property(
         fc
           .integer({ min: 0, max: 30 })

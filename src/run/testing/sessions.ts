@@ -1,5 +1,5 @@
 /** Sessions for tests: small scenarios, random actions, and a clock that causes frequent checkpoints. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { lab } from '../../labs/load-balancing/lab';
 import { isLasting, type ActionName, type Input } from '../../kernel/shared/input';
 import { canonicalWorld } from '../../kernel/testing/canonical';

@@ -37,41 +37,44 @@ function watch(session: Session, untilUs: number): Cohort[] {
 }
 
 describe('an exemplar', async () => {
-  it.each(await labsForLaws())('has the numbers of its window in $id, under random faults', ({ lab }) => {
-    const scope = { ...scopeOf(lab, lab.opening?.cards), waits: undefined };
-    for (const inputs of freePlays(lab, [1, 4], 2)) {
-      const session = sessionOf(lab, { inputs, lookMs: 1 });
-      const requests = watch(session, 6.5 * US_PER_S);
-      const whole = { fromUs: 0, toUs: 7 * US_PER_S };
-      const windows = [windowsOf(session, PLAIN_GRID, whole), [whole]].flatMap((spans) =>
-        signalsIn(session, scope, spans),
-      );
-      for (const { fromUs, toUs, maxMs, errors, errorsBy, inFlight, waitingMs } of windows) {
-        const where = `${inputs.join('; ')} at ${fromUs}`;
-        const find = (exemplar: ExemplarQuery['exemplar'], exists: boolean): Cohort | null => {
-          const number = findExemplar(session, { exemplar, scope, fromUs, toUs });
-          expect(number !== null, `${exemplar}: ${where}`).toBe(exists);
-          if (number === null) return null;
-          const { node, startUs, ends } = requests[number];
-          expect(signalSourcesOf(session.model, scope).nodes).toContain(node);
-          return { node, startUs, ends: ends.filter(({ us }) => us >= fromUs && us < toUs) };
-        };
-        const slowest = find('slowest', !Number.isNaN(maxMs));
-        expect(
-          slowest?.ends.map(({ us }) => (us - slowest.startUs) / US_PER_MS) ?? [NaN],
-          where,
-        ).toContainEqual(maxMs);
-        const ends = find('failed', errors > 0)?.ends;
-        const hasFailed =
-          ends?.length === 0 ? errorsBy.lost > 0 : ends?.some(({ status }) => !isGood(status));
-        expect(hasFailed ?? false, where).toBe(errors > 0);
-        const endUs = Math.min(toUs, session.playheadUs);
-        const ageMs = (endUs - (find('pending', inFlight > 0)?.startUs ?? endUs)) / US_PER_MS;
-        // The chart's age is up to 100 ms too low.
-        expect(Math.abs(ageMs - waitingMs - 50), where).toBeLessThanOrEqual(50);
+  it.each(await labsForLaws())(
+    'has the numbers of its window in $id, under random faults',
+    async ({ lab }) => {
+      const scope = { ...scopeOf(lab, lab.opening?.cards), waits: undefined };
+      for (const inputs of await freePlays(lab, [1, 4], 2)) {
+        const session = sessionOf(lab, { inputs, lookMs: 1 });
+        const requests = watch(session, 6.5 * US_PER_S);
+        const whole = { fromUs: 0, toUs: 7 * US_PER_S };
+        const windows = [windowsOf(session, PLAIN_GRID, whole), [whole]].flatMap((spans) =>
+          signalsIn(session, scope, spans),
+        );
+        for (const { fromUs, toUs, maxMs, errors, errorsBy, inFlight, waitingMs } of windows) {
+          const where = `${inputs.join('; ')} at ${fromUs}`;
+          const find = (exemplar: ExemplarQuery['exemplar'], exists: boolean): Cohort | null => {
+            const number = findExemplar(session, { exemplar, scope, fromUs, toUs });
+            expect(number !== null, `${exemplar}: ${where}`).toBe(exists);
+            if (number === null) return null;
+            const { node, startUs, ends } = requests[number];
+            expect(signalSourcesOf(session.model, scope).nodes).toContain(node);
+            return { node, startUs, ends: ends.filter(({ us }) => us >= fromUs && us < toUs) };
+          };
+          const slowest = find('slowest', !Number.isNaN(maxMs));
+          expect(
+            slowest?.ends.map(({ us }) => (us - slowest.startUs) / US_PER_MS) ?? [NaN],
+            where,
+          ).toContainEqual(maxMs);
+          const ends = find('failed', errors > 0)?.ends;
+          const hasFailed =
+            ends?.length === 0 ? errorsBy.lost > 0 : ends?.some(({ status }) => !isGood(status));
+          expect(hasFailed ?? false, where).toBe(errors > 0);
+          const endUs = Math.min(toUs, session.playheadUs);
+          const ageMs = (endUs - (find('pending', inFlight > 0)?.startUs ?? endUs)) / US_PER_MS;
+          // The chart's age is up to 100 ms too low.
+          expect(Math.abs(ageMs - waitingMs - 50), where).toBeLessThanOrEqual(50);
+        }
       }
-    }
-  });
+    },
+  );
 
   it('is found in merged windows, long after its spike', async () => {
     const lab = (await loadLab('load-balancing')) ?? expect.fail();

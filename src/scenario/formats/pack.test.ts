@@ -1,6 +1,6 @@
 // @quick
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pack, unpack } from './pack';
 
@@ -15,7 +15,7 @@ async function problemOf(text: string): Promise<string> {
 describe('a packed text', () => {
   it('holds only what an address can hold, and comes back as it was', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'grapheme', maxLength: 300 }), async (text) => {
+      fc.property(fc.string({ unit: 'grapheme', maxLength: 300 }), async (text) => {
         const code = await pack(text);
         expect(code).toMatch(/^[A-Za-z0-9_-]*$/);
         expect(await unpack(code)).toEqual({ ok: true, value: text });
@@ -45,7 +45,7 @@ describe('a packed text', () => {
 
   it('with anything else in its place never throws', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.stringMatching(/^[A-Za-z0-9_-]{0,80}$/), async (text) => {
+      fc.property(fc.stringMatching(/^[A-Za-z0-9_-]{0,80}$/), async (text) => {
         const unpacked = await unpack(text);
         if (!unpacked.ok) expect(unpacked.problem).toMatch(/\.$/);
       }),

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../labs/load-balancing/lab';
 import { moments, smallMoment } from '../testing/moments';
@@ -13,8 +13,8 @@ function contentOf(text: string): Readonly<Record<string, unknown>> {
 }
 
 describe('a recording file', () => {
-  it('comes back as the moment it was made of, with a scenario of its own too', () => {
-    fc.assert(
+  it('comes back as the moment it was made of, with a scenario of its own too', async () => {
+    await fc.assert(
       fc.property(moments, fc.boolean(), (moment, own) => {
         const made = { ...moment, scenario: own ? lab.scenario : null };
         expect(readRecording(contentOf(recordingText(made)))).toEqual({ ok: true, value: made });

@@ -1,5 +1,5 @@
 /** Moments for tests: one fixed moment, and random ones that a user could reach. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ACTION_NAMES, ACTIONS, type ActionName, type Input } from '../../kernel/shared/input';
 import type { ParamValue } from '../../kernel/shared/params';
 import { MOMENT_LIMITS, type Moment, type MomentBranch } from '../formats/links/moment';

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseAxis } from './axis';
 
@@ -26,8 +26,8 @@ describe('what is varied, in words', () => {
     expect(valuesOf(text)).toEqual(values);
   });
 
-  it('a range has both its ends, whatever its decimals', () => {
-    fc.assert(
+  it('a range has both its ends, whatever its decimals', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: -500, max: 500 }),
         fc.integer({ min: 1, max: 99 }),

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { choice, onOff, real } from '../../kernel/shared/params';
 import { nodeKinds } from '../../nodes/index';
@@ -57,8 +57,8 @@ describe('a typed number', () => {
     ['de', ','],
     ['fr', ','],
     ['de-CH', '.'],
-  ] as const)('is read as %s writes it', (language, decimal) => {
-    fc.assert(
+  ] as const)('is read as %s writes it', async (language, decimal) => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1e10, max: 1e10 }), (thousandths) => {
         const value = thousandths / 1000;
         expect(typedNumber(value.toLocaleString(language), decimal)).toBe(value);

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ACTION_NAMES, actionSpec, type ActionSpec, type Input } from '../../kernel/shared/input';
 import { parseInput, parseValue } from './read-input';
@@ -78,8 +78,8 @@ describe('inputs in words', () => {
     expect(parsed.ok && inputWords(parsed.value)).toBe(words);
   });
 
-  it('are read as they were written, for every action', () => {
-    fc.assert(
+  it('are read as they were written, for every action', async () => {
+    await fc.assert(
       fc.property(input, (given) => {
         expect(parseInput(formatInput(given), 'i1')).toEqual({ ok: true, value: given });
       }),
@@ -158,8 +158,8 @@ describe('inputs in words', () => {
     expect(parseInput(text, 'i1')).toEqual({ ok: false, problem });
   });
 
-  it('never throw, and quote a long text in short', () => {
-    fc.assert(fc.property(fc.string(), (text) => typeof parseInput(text, 'i1').ok === 'boolean'));
+  it('never throw, and quote a long text in short', async () => {
+    await fc.assert(fc.property(fc.string(), (text) => typeof parseInput(text, 'i1').ok === 'boolean'));
     const long = parseInput(`1s crash s1 ${'x'.repeat(500)}`, 'i1');
     expect(long).toMatchObject({ ok: false });
     const quoted = parseInput('z'.repeat(500), 'i1');

@@ -1,6 +1,6 @@
 // @quick
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../labs/index';
 import { buildModel } from '../model/build';
@@ -157,7 +157,7 @@ describe('mistakes', () => {
     expect(refusal(content).split('\n')).toEqual([expect.stringContaining(words)]);
   });
 
-  it('never make the reader throw', () => {
+  it('never make the reader throw', async () => {
     const field = fc.constantFrom(
       'id',
       'kind',
@@ -171,8 +171,8 @@ describe('mistakes', () => {
       'nodes',
       'links',
     );
-    const change = fc.dictionary(field, fc.jsonValue({ maxDepth: 2 }), { maxKeys: 2 });
-    fc.assert(
+    const change = fc.dictionary<string, unknown>(field, fc.jsonValue({ maxDepth: 2 }), { maxKeys: 2 });
+    await fc.assert(
       fc.property(change, change, change, (node, link, whole) => {
         refusal({
           nodes: [clients, { ...api, ...node }],

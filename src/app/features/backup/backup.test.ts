@@ -1,5 +1,5 @@
 /** Saves and restores the work that the page's own functions have stored, with storage and database in memory. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { CHALLENGES } from '../../../challenges/shared/list/index';
 import type { Guide } from '../../../scenario/formats/guides/guide';
@@ -332,8 +332,6 @@ describe('a backup', () => {
     await refuses(file.replace('"faultline.guides"', '"__proto__"'), /is unknown/);
     await refuses(file.replace(/"seed": 11(?![^]*"seed": 11)/, '"seed": "x"'), /its run \d is damaged/);
     await refuses(file.replace('"knew"', '"know"'), /progress\.marks/);
-    await fc.assert(
-      fc.asyncProperty(fc.nat(file.length - 3), (end) => refuses(file.slice(0, end), /not JSON/)),
-    );
+    await fc.assert(fc.property(fc.nat(file.length - 3), (end) => refuses(file.slice(0, end), /not JSON/)));
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
 import { examplesOf, shownFunctionsOf } from '../../../labs/testing/lit-code';
@@ -80,10 +80,10 @@ describe.each(labs)('the listing of the lab $id', { timeout: 120_000 }, ({ lab, 
   });
 });
 
-it('places any values below any operands', () => {
+it('places any values below any operands', async () => {
   const values = fc.array(fc.stringMatching(/^[a-z0-9 ]{1,50}$/), { minLength: 1, maxLength: 8 });
   const words = fc.array(fc.tuple(fc.stringMatching(/^[a-z]{1,30}$/), fc.option(values)), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(words, values, fc.integer({ min: 24, max: 100 }), (parts, result, columns) => {
       const remark = { count: '×12', values: result, isTagged: true, reserve: 0 };
       const line: PanelLine = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import entries from 'virtual:search-entries';
 import { expect, it } from 'vitest';
 import { labEntries } from '../../../labs/index';
@@ -54,10 +54,10 @@ it('puts an exact title first, and of equal titles the lab', () => {
   expect(labEntries.map(({ title }) => hrefs(title)[0])).toEqual(labEntries.map(({ id }) => `#/${id}`));
 });
 
-it('finds a passage by its own words', () => {
+it('finds a passage by its own words', async () => {
   const passages = entries.flatMap(({ href, passages: all }) => all.map((text) => ({ href, text })));
   const long = passages.filter(({ text }) => new Set(termsIn(text)).size >= 12);
-  const sample = fc.sample(fc.constantFrom(...long), { seed: 1, numRuns: 100 });
+  const sample = await fc.sample(fc.constantFrom(...long), { seed: 1, numRuns: 100 });
   expect(sample.filter(({ href, text }) => !hrefs(text).includes(href))).toEqual([]);
 });
 
@@ -75,16 +75,16 @@ it.each(['', '?!', 'xyzzy', 'no such thing', '日本語', '__proto__ qwxz'])('�
   expect(search(query)).toEqual([]);
 });
 
-it('takes any text, however long', () => {
+it('takes any text, however long', async () => {
   const isWithoutRepeats = (text: string) => new Set(hrefs(text)).size === hrefs(text).length;
-  fc.assert(fc.property(fc.string(), isWithoutRepeats), { seed: 1, numRuns: 50 });
+  await fc.assert(fc.property(fc.string(), isWithoutRepeats), { seed: 1, numRuns: 50 });
   for (const text of ['constructor', 'toString valueOf']) expect(isWithoutRepeats(text)).toBe(true);
   expect(hrefs('kafka '.repeat(20_000))[0]).toBe('#/partitioned-log');
 });
 
-it('an excerpt is short, and shows the match wherever it is in the passage', () => {
+it('an excerpt is short, and shows the match wherever it is in the passage', async () => {
   const words = fc.array(fc.constantFrom('a', 'replica', 'fails.', '<b>'), { maxLength: 200, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(words, words, (before, after) => {
       const parts = excerptOf([...before, 'Retries', ...after].join(' '), termsIn('retry'), 80);
       expect(parts.filter(({ isMatch }) => isMatch)).toEqual([{ text: 'Retries', isMatch: true }]);

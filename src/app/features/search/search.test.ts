@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries } from '../../../labs/index';
 import { wordsOf } from '../../../labs/keywords';
@@ -75,8 +75,8 @@ it.each(['', '  ', '?!', 'xyzzy', 'no such thing', 'banana', '日本語', 'const
   },
 );
 
-it('takes any text, however long', () => {
-  fc.assert(
+it('takes any text, however long', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) =>
       searchLabs(text).every(({ score }) => score > 0 && score < Infinity),
     ),

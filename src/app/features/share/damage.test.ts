@@ -1,6 +1,6 @@
 /** Tests that links still lead to the same moment after chats, mails and documents have changed them. */
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { shortMoment } from '../../../scenario/formats/links/moment-link';
@@ -76,7 +76,7 @@ describe('a link', () => {
   it('opens the same moment whatever is escaped or broken in it, and whatever stands behind it', async () => {
     const behind = fc.oneof(fc.constantFrom(...BEHIND, '_', '__', 'and so on'), fc.string());
     await fc.assert(
-      fc.asyncProperty(moments, damage, behind, async (moment, impact, rest) => {
+      fc.property(moments, damage, behind, async (moment, impact, rest) => {
         const link = impact(await momentLink(moment, PAGE)) + rest;
         expect(await opened(link, moment.lab)).toEqual({ ok: true, value: moment });
       }),
@@ -96,7 +96,7 @@ describe('an early link, without a mark at its end', () => {
   it('opens the same moment whatever is escaped or broken in it, and with what programs leave behind it', async () => {
     const behind = fc.constantFrom('', ...BEHIND);
     await fc.assert(
-      fc.asyncProperty(moments, damage, behind, async (moment, impact, rest) => {
+      fc.property(moments, damage, behind, async (moment, impact, rest) => {
         const link = impact(earlyLink(moment)) + rest;
         expect(await opened(link, moment.lab)).toEqual({ ok: true, value: moment });
       }),
@@ -160,8 +160,8 @@ describe('the path of an address', () => {
     expect(pathOf(path)).toBe(path);
   });
 
-  it('is found in anything, in a moment', () => {
-    fc.assert(
+  it('is found in anything, in a moment', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary-ascii', maxLength: 200 }), (text) => {
         expect(pathOf(text)).toMatch(/^\//);
       }),

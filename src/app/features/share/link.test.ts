@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
 import { encodedMomentIn, MAX_LINK_CHARS, momentLink } from './link';
@@ -30,7 +30,7 @@ describe('a link to a moment', () => {
 
   it('comes back as the moment it was made of', async () => {
     await fc.assert(
-      fc.asyncProperty(moments, async (moment) => {
+      fc.property(moments, async (moment) => {
         expect(await readLink(moment.lab, await codeFor(moment))).toEqual({ ok: true, value: moment });
       }),
     );
@@ -94,7 +94,7 @@ describe('a hostile or broken link', () => {
     const bytes = Buffer.from(code.slice(2, code.indexOf('.e')), 'base64url');
     const flips = fc.array(fc.nat(bytes.length * 8 - 1), { minLength: 1, maxLength: 4 });
     await fc.assert(
-      fc.asyncProperty(flips, async (places) => {
+      fc.property(flips, async (places) => {
         const flipped = Buffer.from(bytes);
         for (const bit of places) flipped[bit >> 3] = (flipped[bit >> 3] ?? 0) ^ (1 << (bit & 7));
         const read = await readLink(smallMoment.lab, `1.${flipped.toString('base64url')}`);

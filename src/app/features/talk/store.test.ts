@@ -1,5 +1,5 @@
 /** Keeps talks with the storage in memory: in two tabs, at the limits, in files and in backups. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readFile } from '../../../scenario/formats/file';
 import { checkTalk, slideOfMoment, TALK_LIMITS, type RunSlide } from '../../../scenario/formats/talks/talk';
@@ -209,9 +209,9 @@ it('a slide opens as the moment that it was made of', async () => {
   expect(await momentOfSlide(slide('', { lab: 'no-such-lab' }))).toBeNull();
 });
 
-it('a proposed caption fits, and ends at a sentence or else at a word', () => {
+it('a proposed caption fits, and ends at a sentence or else at a word', async () => {
   const word = fc.constantFrom('api', 'takes', '2.5', 's,', 'overloaded', 'fails.');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { maxLength: 90, size: 'max' }), (words) => {
       const [text, caption] = [words.join(' '), fitCaption(words.join(' '))];
       expect(caption.length).toBeLessThanOrEqual(TALK_LIMITS.caption);

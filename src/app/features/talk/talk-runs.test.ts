@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { loadLab } from '../../../labs/index';
 import { currentBranch } from '../../../run/shared/log';
@@ -123,7 +123,7 @@ describe('a slide', () => {
       const { controller, player, guide, here } = speaker;
       const ids = ['raft', 'build', 'load-balancing', 'outages/slack-2022', 'saga', 'build', 'replication'];
       const added: Awaited<ReturnType<typeof addSlides>> = [];
-      for (const [i, made] of fc.sample(moves, { seed: 60, numRuns: ids.length }).entries()) {
+      for (const [i, made] of (await fc.sample(moves, { seed: 60, numRuns: ids.length })).entries()) {
         await speaker.enter(ids[i] ?? '');
         added.push(...(await addSlides(speaker, made)));
       }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clipsOf } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
@@ -49,7 +49,7 @@ describe('clips', () => {
     expect(placed.map(({ label, place }) => place && label)).toEqual(['Slow 4 nodes ×5', 'Breaker on (a)']);
   });
 
-  it('have labels that nothing covers, and the newest always have one', () => {
+  it('have labels that nothing covers, and the newest always have one', async () => {
     const ms = fc.oneof(fc.noBias(fc.nat(29_000)), fc.constantFrom(0, 9_000, 29_000));
     const action = fc.constantFrom(
       'crash #',
@@ -61,7 +61,7 @@ describe('clips', () => {
     const input = fc
       .tuple(ms, action, fc.nat(4))
       .map(([at, text, n]) => `${at}ms ${text.replace('#', `s${n}`)}`);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(input, { maxLength: 14, size: 'max' }),
         fc.integer({ min: 200, max: 1200 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clipsOf, mutedClipsOf } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
@@ -58,9 +58,9 @@ describe('a clip that is moved', () => {
     expect(moved(clip('2s restart s1'), 'end', 1)).toBe('stays');
   });
 
-  it('always has a beginning before its end', () => {
+  it('always has a beginning before its end', async () => {
     const parts = fc.constantFrom<ClipPart[]>('whole', 'start', 'end');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 19_000 }),
         fc.integer({ min: 20, max: 9_000 }),

@@ -1,5 +1,5 @@
 /** Rules for what the builder and the run show of random drawings, whose cards were moved at random. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
 import { connect } from '../../../builder/connect';
@@ -45,20 +45,17 @@ function edited(scenario: Scenario, [what = 0, a = 0, b = 0]: number[]): Scenari
   return edit?.ok ? edit.value : scenario;
 }
 
-const drawings = fc
-  .sample(
+const drawings = (
+  await fc.sample(
     fc.tuple(
       fc.array(number, { minLength: 1, maxLength: 8, size: 'max' }),
       fc.array(step, { minLength: 15, maxLength: 50, size: 'max' }),
     ),
     { seed: 1, numRuns: isLong ? 400 : 40 },
   )
-  .map(([parts, steps]) =>
-    steps.reduce(
-      edited,
-      draw(['clients service service', ...parts.map((n) => pick(OFFERED, n).id)].join(' ')),
-    ),
-  );
+).map(([parts, steps]) =>
+  steps.reduce(edited, draw(['clients service service', ...parts.map((n) => pick(OFFERED, n).id)].join(' '))),
+);
 
 const pairsOf = <T>(all: readonly T[]): [T, T][] =>
   all.flatMap((a) => all.filter((b) => b !== a).map((b): [T, T] => [a, b]));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
@@ -61,8 +61,8 @@ function problemOf(kept: StoredDraft): string {
 }
 
 describe('a draft', () => {
-  it('comes back as it was kept, with what tells whether somebody has gone on with it', () => {
-    fc.assert(
+  it('comes back as it was kept, with what tells whether somebody has gone on with it', async () => {
+    await fc.assert(
       fc.property(moments, fc.nat(), (moment, savedAtMs) => {
         const kept = toStoredDraft(writeMoment(moment), about, savedAtMs, [3, 5]);
         expect(readDraft(kept)).toEqual({ ok: true, value: { moment, savedAtMs } });
@@ -116,8 +116,8 @@ describe('a text that makes no sense', () => {
     }
   });
 
-  it('may be anything', () => {
-    fc.assert(
+  it('may be anything', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         const { kept } = parseStoredDraft(text, 'load-balancing', NOW_MS);
         expect(kept.text).toBe(text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { StorageFormat } from './storage';
 
@@ -49,7 +49,7 @@ describe('what is kept', () => {
   it('comes back, with the version that it was written in beside it', async () => {
     const kept = browser();
     const { loadFields: recall, saveFields: remember, said } = await page();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.stringMatching(/^[a-z]+$/), fc.jsonValue()), (fields) => {
         remember('taste', FORM, fields);
         expect(recall('taste', FORM)).toEqual(JSON.parse(JSON.stringify(fields)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   axisTicks,
@@ -12,8 +12,8 @@ import {
 } from './window';
 
 describe('the window', () => {
-  it('keeps the playhead in sight while it is followed, and does not crawl', () => {
-    fc.assert(
+  it('keeps the playhead in sight while it is followed, and does not crawl', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 5_000, max: 60_000_000 }), fc.nat(600_000_000), (widthUs, us) => {
         const { fromUs, toUs } = windowOf({ widthUs, fromUs: null }, us);
         expect(fromUs).toBeGreaterThanOrEqual(0);
@@ -25,8 +25,8 @@ describe('the window', () => {
     expect(windowOf(follow, 7_300).fromUs).toBe(windowOf(follow, 8_100).fromUs);
   });
 
-  it('fits the whole run, which fills most of it', () => {
-    fc.assert(
+  it('fits the whole run, which fills most of it', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1_000_000, max: 600_000_000 }), (headUs) => {
         const { fromUs, toUs } = windowOf(fittedRange(headUs, 0.2), headUs);
         expect(fromUs).toBe(0);
@@ -70,8 +70,8 @@ describe('the axis', () => {
     expect(texts(18_810_000)).toEqual(['14.0 s', '16.0 s', '18.0 s']);
   });
 
-  it('has times that differ from their neighbours', () => {
-    fc.assert(
+  it('has times that differ from their neighbours', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 5_000, max: 100_000_000 }), fc.nat(1e8), (width, fromUs) => {
         const window = { fromUs, toUs: fromUs + width };
         const texts = ticksIn(window, 6).map((us) => tickText(us, window));

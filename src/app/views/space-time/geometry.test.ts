@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   clampTopUs,
@@ -41,8 +41,8 @@ const lenses = fc
   .map(lens);
 
 describe('time on the diagram', () => {
-  it('runs downwards, and back', () => {
-    fc.assert(
+  it('runs downwards, and back', async () => {
+    await fc.assert(
       fc.property(lenses, fc.double({ min: 0, max: 2_000, noNaN: true }), (one, y) => {
         expect(timeToY(one, yToTime(one, y))).toBeCloseTo(y, 3);
         expect(yToTime(one, y + 1)).toBeGreaterThan(yToTime(one, y));
@@ -50,8 +50,8 @@ describe('time on the diagram', () => {
     );
   });
 
-  it('stays where the pointer is when the zoom changes', () => {
-    fc.assert(
+  it('stays where the pointer is when the zoom changes', async () => {
+    await fc.assert(
       fc.property(
         lenses,
         fc.integer({ min: HEADER_PX, max: 500 }),
@@ -65,8 +65,8 @@ describe('time on the diagram', () => {
     );
   });
 
-  it('has round times on its scale, at least a line of text apart and all in sight', () => {
-    fc.assert(
+  it('has round times on its scale, at least a line of text apart and all in sight', async () => {
+    await fc.assert(
       fc.property(lenses, (one) => {
         const { stepUs, times } = ticksOf(one);
         const { fromUs, toUs } = visibleRange(one);
@@ -79,8 +79,8 @@ describe('time on the diagram', () => {
 });
 
 describe('following now', () => {
-  it('keeps now in sight, and moves no further than that needs', () => {
-    fc.assert(
+  it('keeps now in sight, and moves no further than that needs', async () => {
+    await fc.assert(
       fc.property(lenses, fc.integer({ min: 0, max: 1e9 }), ({ topUs, usPerPx, height }, now) => {
         const next = followingTopUs(topUs, now, usPerPx, height);
         const y = timeToY(lens({ topUs: next, usPerPx, height }), now);
@@ -108,8 +108,8 @@ describe('bringing a chain into sight', () => {
     expect(fitTimes([1_100_000, 1_900_000], lens())).toBeNull();
   });
 
-  it('shows all of it, and never zooms in', () => {
-    fc.assert(
+  it('shows all of it, and never zooms in', async () => {
+    await fc.assert(
       fc.property(
         lenses,
         fc.array(fc.integer({ min: 0, max: 5_000_000 }), { minLength: 1 }),

@@ -63,12 +63,12 @@ function faultsOf(trail: readonly StateChange[], { mode, chart }: MachineView, s
 
 const opened = await Promise.all(testedLabs.map(({ id }) => openLab(id)));
 const labs = opened.filter(({ lab }) => machinesIn(runFor(lab, 0)).length > 0);
-const playsOf = (lab: Lab): string[][] =>
-  freePlays(lab, [2, 6], PLAYS).map((inputs) => [...inputs, '7s heal']);
+const playsOf = async (lab: Lab): Promise<string[][]> =>
+  (await freePlays(lab, [2, 6], PLAYS)).map((inputs) => [...inputs, '7s heal']);
 
 describe('the trail', { timeout: 300_000 }, () => {
-  it.each(everyNth(labs, 5))('is true, complete, and the same after a rewind in $id', ({ lab }) => {
-    for (const inputs of playsOf(lab)) {
+  it.each(everyNth(labs, 5))('is true, complete, and the same after a rewind in $id', async ({ lab }) => {
+    for (const inputs of await playsOf(lab)) {
       const session = sessionOf(lab, { inputs });
       const record = new Map<string, Seen>();
       const allWords = (): string[] => machinesIn(session).map((one) => wordsOf(session, one));
@@ -152,7 +152,7 @@ describe('a machine of many operations', { timeout: 300_000 }, () => {
 
   it.each(SUBJECTS)('stays with one until its end has been seen: %s, %s', async (id, node) => {
     const { lab } = await openLab(id);
-    const spikes = freePlays(lab, [2, 3], 20).flatMap((inputs) =>
+    const spikes = (await freePlays(lab, [2, 3], 20)).flatMap((inputs) =>
       inputs.filter((one) => one.includes('spike')),
     );
     for (const inputs of [[], spikes.slice(0, 1)])

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { curvePoint, trackOf, type Point } from '../../geometry';
 import { chord, layoutRing, timerFractionLeft, voteDots } from './layout';
@@ -15,9 +15,9 @@ describe('the ring', () => {
     expect(left.x).toBeLessThan(300);
   });
 
-  it('keeps its nodes apart and in sight, three to nine of them, on a phone and on a wall', () => {
+  it('keeps its nodes apart and in sight, three to nine of them, on a phone and on a wall', async () => {
     const room = fc.record({ n: fc.integer({ min: 2, max: 9 }), w: fc.integer({ min: 340, max: 2000 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(room, fc.integer({ min: 340, max: 1200 }), ({ n, w }, h) => {
         const { centres, nodeR } = layoutRing(n, w, h);
         for (const [i, a] of centres.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MAX_NEIGHBOURS, cellWidthFor, columnsFor, isFold, type Column } from './columns';
 
@@ -20,9 +20,9 @@ it('columns that end earlier fold what is newer', () => {
   expect(text(columnsFor({ last: 60, end: 20, keep: [] }, 6))).toBe('… 17 18 19 20 …');
 });
 
-it('columns fit, follow each other without a hole, and show the end and all that is kept', () => {
+it('columns fit, follow each other without a hole, and show the end and all that is kept', async () => {
   const places = fc.array(fc.nat(300), { maxLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 300 }),
       places,

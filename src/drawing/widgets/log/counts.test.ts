@@ -1,5 +1,5 @@
 /** A log that has no room for all its entries says so: those drawn and the counts of the rest add up. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { flattenMarks, type Mark } from '../marks';
 import type { Entry, List, Rows } from './cell';
@@ -20,7 +20,7 @@ function entriesOf(length: number, followed: number): Entry[] {
 
 const log = { length: fc.integer({ min: 1, max: 40 }), followed: fc.integer({ min: -10, max: 39 }) };
 
-it('the rows of a list and its “more” add up to its total', () => {
+it('the rows of a list and its “more” add up to its total', async () => {
   const input = fc.record({
     ...log,
     unlisted: fc.oneof(fc.constant(0), fc.nat(500)),
@@ -30,7 +30,7 @@ it('the rows of a list and its “more” add up to its total', () => {
     width: fc.integer({ min: 170, max: 500 }),
     height: fc.integer({ min: 36, max: 500 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(input, ({ length, followed, unlisted, width, height, ...options }) => {
       const entries = entriesOf(length, followed);
       const list: List = { is: 'log', form: 'list', entries, total: length + unlisted, ...options };
@@ -44,13 +44,13 @@ it('the rows of a list and its “more” add up to its total', () => {
   );
 });
 
-it('a row counts all entries that it leaves out after its first, and has an ellipsis for those before', () => {
+it('a row counts all entries that it leaves out after its first, and has an ellipsis for those before', async () => {
   const input = fc.record({
     ...log,
     until: fc.option(fc.integer({ min: 50, max: 90 }), { nil: undefined }),
     width: fc.integer({ min: 200, max: 900 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(input, ({ length, followed, until, width }) => {
       const rows: Rows = { is: 'log', form: 'row', rows: [{ entries: entriesOf(length, followed) }], until };
       const texts = textsOf(drawer.draw(rows, { width, height: 80, nowUs: 0, alike: [rows] }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EVERY_CELL } from './key-columns';
 import { drawKeyList, MOST_READS, readKeyFile, readKeyList } from './key-list';
@@ -234,11 +234,11 @@ describe('a list without columns stays one', () => {
     expect(namesIn(keys.join('\n'))).toEqual(keys);
   });
 
-  it('of anything that has no separator in it', () => {
+  it('of anything that has no separator in it', async () => {
     const key = fc
       .stringMatching(/^[a-z][a-z0-9:._-]{0,20}$/)
       .filter((text) => !/^(key|url|path|uri)|id$|sep/.test(text));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(key, { minLength: 2, maxLength: 30 }),
         fc.constantFrom('\n', '\r\n', '\r'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readKeyList } from './key-list';
 
@@ -162,7 +162,7 @@ describe('a trace of addresses is read by its address', () => {
   });
 });
 
-it('takes no whole lines in silence, whatever their fields and separators are', () => {
+it('takes no whole lines in silence, whatever their fields and separators are', async () => {
   const others = [oneOf('fetch', 'flush'), op, client, oneOf(1, 2, 3), oneOf('eu', 'us', 'asia')];
   const logs = fc.record({
     key: fc.constantFrom(block, hash, name, path),
@@ -178,7 +178,7 @@ it('takes no whole lines in silence, whatever their fields and separators are', 
     expect(columns).toBeDefined();
     if (columns?.keys === -1) expect(columns.alternative).toBeDefined();
   });
-  fc.assert(law, { seed: 1 });
+  await fc.assert(law, { seed: 1 });
 });
 
 describe('the keys are not', () => {
@@ -262,16 +262,16 @@ describe('in a table with shuffled columns and meaningless titles', () => {
           })),
       );
 
-  it('the keys are found beside times, counters and categories', () => {
+  it('the keys are found beside times, counters and categories', async () => {
     const isFound = fc.property(tables(plain), ({ text, keys }) => guessOf(text)[0] === keys);
-    fc.assert(isFound, { seed: 1 });
+    await fc.assert(isFound, { seed: 1 });
   });
 
-  it('no wrong column is taken in silence beside sizes, clients, durations and ids of requests', () => {
+  it('no wrong column is taken in silence beside sizes, clients, durations and ids of requests', async () => {
     const isNotSilent = fc.property(tables([...plain, size, client, micros, requestId]), ({ text, keys }) => {
       const guess = guessOf(text);
       return guess[0] === keys || guess[0] === null || guess.length === 2;
     });
-    fc.assert(isNotSilent, { seed: 1 });
+    await fc.assert(isNotSilent, { seed: 1 });
   });
 });

@@ -1,5 +1,5 @@
 /** The invariant only checks the new part of a history. Its result must equal that of a check of the whole history. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { World } from '../../../kernel/world';
 import { closeOperation, createClientHistory, type ClientHistory } from '../../toolkit/client-history';
@@ -71,9 +71,9 @@ function momentsOf(list: readonly Course[], histories: readonly ClientHistory[])
   return moments.sort(([a], [b]) => a - b);
 }
 
-it('says at every moment what a look at the whole history says', () => {
+it('says at every moment what a look at the whole history says', async () => {
   let broken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(courses, (list) => {
       const histories = Array.from({ length: CLIENTS }, createClientHistory);
       const nodes = histories.map((durable, index) => ({ index, kind: STORE_CLIENT, state: { durable } }));

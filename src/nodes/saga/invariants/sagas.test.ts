@@ -1,5 +1,5 @@
 /** Tests the invariants about sagas in manipulated worlds. Each invariant must name the problem. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AnyInvariant } from '../../../kernel/invariants/invariant';
 import { nodeOf, type World } from '../../../kernel/world';
@@ -170,9 +170,9 @@ describe('sagas that need a person', { timeout: 60_000 }, () => {
     );
   });
 
-  it('are judged when they have changed, with the same verdict as at every event @slow', () => {
+  it('are judged when they have changed, with the same verdict as at every event @slow', async () => {
     const broken = [0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.boolean(), mistakes, faults, fc.nat(1000), (isIdempotent, wrong, inputs, seed) => {
         const knobs = {
           'orchestrator.patience': 1,

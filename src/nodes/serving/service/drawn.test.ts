@@ -1,6 +1,6 @@
 /** What drawn systems need: settings of calls, operations, cores, zones and sizes. Times are constant, so sums give the truth. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stateOf } from '../../../kernel/node/kinds';
 import { US_PER_S } from '../../../kernel/shared/time';
@@ -205,7 +205,7 @@ describe('operations', () => {
     );
   });
 
-  it('under any steps, limits and faults all that was taken is returned, and a rewind gives the same run', () => {
+  it('under any steps, limits and faults all that was taken is returned, and a rewind gives the same run', async () => {
     const [small, ms] = [fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 150 })];
     const call = fc.record(
       {
@@ -251,7 +251,7 @@ describe('operations', () => {
       session.advance(10 * US_PER_S);
       expect(session.sim.hashHex()).toBe(hash);
     });
-    fc.assert(law, { seed: 1, numRuns: 60 });
+    await fc.assert(law, { seed: 1, numRuns: 60 });
   });
 });
 

@@ -1,5 +1,5 @@
 /** [K-C18] Every kind that forwards a request forwards its cancellation too, or a warning says that it does not. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../kernel/index';
 import type { ParamValues } from '../../../kernel/shared/params';
@@ -111,10 +111,10 @@ it('serves a request that has waited at an API gateway for a cancelled one', () 
   ).toEqual([1, 1, 1]);
 });
 
-it('leaves nothing open in any chain of proxies, whatever goes wrong', () => {
+it('leaves nothing open in any chain of proxies, whatever goes wrong', async () => {
   const kinds = fc.array(fc.constantFrom(...Object.keys(PROXIES)), { minLength: 1, maxLength: 4 });
   const fault = fc.constantFrom('crash p0', 'kill back1', 'pause p0', 'slow back2 20', 'cut asker->p0');
-  fc.assert(
+  await fc.assert(
     fc.property(kinds, fault, fc.integer({ min: 5, max: 400 }), (chain, input, timeoutMs) => {
       const load = { ratePerSec: 30, writeRatio: 0.3, retry: true };
       const parts: Record<string, Part> = {

@@ -2,7 +2,7 @@
  * A simple second implementation of the objects, and a checker that tries every order. The tests compare them with
  * the real ones.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   keyValueModel,
   registerModel,

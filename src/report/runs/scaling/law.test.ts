@@ -2,7 +2,7 @@
  * The law that scaling a system changes no verdict, on random drawings. The test scales them up by its own code, and
  * checks the rows against plain runs at full size.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { valuesOf } from '../../../builder/kinds';
 import { sketch, wideDrawings } from '../../../builder/testing/random';
@@ -159,8 +159,7 @@ function rowsToReplay(small: Sized, large: Sized, isLowerRate: boolean): Set<Fai
   ]);
 }
 
-const drawings = fc
-  .sample(wideDrawings(EFFORT.mostPerSec), { numRuns: 20, seed: 1 })
+const drawings = (await fc.sample(wideDrawings(EFFORT.mostPerSec), { numRuns: 20, seed: 1 }))
   .filter((drawing) => cardsOf(drawing).length <= EFFORT.mostCards)
   .slice(0, EFFORT.drawings);
 const seen = { rows: 0, excused: 0, scaled: 0 };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { setParam } from '../../../builder/edits';
 import { partitionsOf } from '../../../builder/growth';
@@ -48,8 +48,8 @@ describe('a fallback', () => {
   });
 });
 
-it('no candidate on a random drawing skips a call that takes events, or adds an asynchronous replica', () => {
-  for (const scenario of fc.sample(drawings, { numRuns: 12, seed: 61 }))
+it('no candidate on a random drawing skips a call that takes events, or adds an asynchronous replica', async () => {
+  for (const scenario of await fc.sample(drawings, { numRuns: 12, seed: 61 }))
     for (const card of cardsOf(scenario))
       for (const { says, scenario: changed } of candidates(scenario, card.name)) {
         const about = `${sketch(scenario)}: ${says}`;

@@ -1,6 +1,6 @@
 // @slow
 /** What a report says of guesses is what whole reports on the changed systems say. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
 import { throughMermaid } from '../../../builder/testing/draw';
@@ -91,7 +91,7 @@ describe('a guess that changes the finding is named', { timeout }, () => {
   });
 });
 
-const randoms = isLong ? fc.sample(drawings, { numRuns: 6, seed: 1 }) : [];
+const randoms = isLong ? await fc.sample(drawings, { numRuns: 6, seed: 1 }) : [];
 for (const [nth, drawing] of randoms.entries())
   it(`whole reports agree on the import of drawing ${nth}: ${sketch(drawing)}`, { timeout }, async () => {
     expect((await checked(throughMermaid(drawing), {})).tried).not.toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleStatistics, studentFactor } from './statistics';
 
@@ -92,9 +92,9 @@ describe('the spread of some numbers', () => {
     expect(sampleStatistics([1, NaN, 3])).toEqual(sampleStatistics([1, 3]));
   });
 
-  it('does not depend on the order, moves with its numbers, and grows with their unit', () => {
+  it('does not depend on the order, moves with its numbers, and grows with their unit', async () => {
     const numbers = fc.array(fc.integer({ min: -1000, max: 1000 }), { minLength: 2, maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(numbers, fc.integer({ min: -99, max: 99 }), (values, by) => {
         const spread = sampleStatistics(values);
         expect(sampleStatistics([...values].reverse())).toEqual(spread);

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MOMENT_LIMITS, type Moment } from './moment';
 import { MOMENT_VERSION } from './write-moment';
@@ -19,8 +19,8 @@ function problemOf(content: unknown, version?: number): string {
 }
 
 describe('the short form of a moment', () => {
-  it('comes back as it was, but for the scenario, which never travels in links', () => {
-    fc.assert(
+  it('comes back as it was, but for the scenario, which never travels in links', async () => {
+    await fc.assert(
       fc.property(moments, (moment) => {
         expect(readShortMoment(moment.lab, MOMENT_VERSION, short(moment))).toEqual({
           ok: true,
@@ -93,8 +93,8 @@ describe('a short form that makes no sense', () => {
     expect(problemOf(good, 2)).toBe('The moment is of version 2, and this page knows versions up to 1.');
   });
 
-  it('with anything in place of any field is taken or refused in a sentence', () => {
-    fc.assert(
+  it('with anything in place of any field is taken or refused in a sentence', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...Object.keys(good)), fc.jsonValue({ maxDepth: 4 }), (field, junk) => {
         const checked = read({ ...good, [field]: junk });
         if (!checked.ok) expect(checked.problem).toMatch(/\.$/);

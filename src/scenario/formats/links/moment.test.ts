@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../../labs/load-balancing/lab';
 import { checkMoment, MOMENT_LIMITS, type WrittenMoment } from './moment';
@@ -18,8 +18,8 @@ function problemOf(content: unknown): string {
 }
 
 describe('a moment in the form of files', () => {
-  it('comes back as it was', () => {
-    fc.assert(
+  it('comes back as it was', async () => {
+    await fc.assert(
       fc.property(moments, (moment) => {
         const text = JSON.stringify(writeMoment(moment));
         expect(checkMoment(JSON.parse(text))).toEqual({ ok: true, value: moment });
@@ -168,8 +168,8 @@ describe('a moment that makes no sense', () => {
 });
 
 describe('anything at all', () => {
-  it('is taken or refused in a sentence, and never throws', () => {
-    fc.assert(
+  it('is taken or refused in a sentence, and never throws', async () => {
+    await fc.assert(
       fc.property(fc.anything({ maxDepth: 4 }), (content) => {
         const checked = checkMoment(content);
         expect(checked.ok).toBe(false);
@@ -177,9 +177,9 @@ describe('anything at all', () => {
     );
   });
 
-  it('in place of any field is taken or refused in a sentence', () => {
+  it('in place of any field is taken or refused in a sentence', async () => {
     const paths = fc.constantFrom(...Object.keys(written()));
-    fc.assert(
+    await fc.assert(
       fc.property(paths, fc.jsonValue({ maxDepth: 3 }), (field, junk) => {
         const checked = checkMoment(written({ [field]: junk }));
         // A checked moment can be written and checked again.

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../../labs/load-balancing/lab';
 import { buildModel, ScenarioProblem } from '../../model/build';
@@ -126,7 +126,7 @@ describe('a scenario from outside', () => {
     expect(problemOf(node({ id: 'é'.repeat(1e6) })).length).toBeLessThan(300);
   });
 
-  it('never throws, whatever comes', () => {
+  it('never throws, whatever comes', async () => {
     const anything = fc.anything({
       withBigInt: true,
       withDate: true,
@@ -138,7 +138,7 @@ describe('a scenario from outside', () => {
       withObjectString: true,
       withBoxedValues: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(anything, (input) => {
         expect(problemOf(input).length).toBeGreaterThan(0);
       }),
@@ -146,13 +146,13 @@ describe('a scenario from outside', () => {
     );
   });
 
-  it('never throws when one place of a good one is changed to anything, and what it takes can be built or is refused in words', () => {
+  it('never throws when one place of a good one is changed to anything, and what it takes can be built or is refused in words', async () => {
     const places = fc.constantFrom(...paths(base));
     const value = fc.oneof(
       fc.anything(),
       fc.constantFrom(0, -1, 1e9, '', 'clients', 'servers', 's1', true, null, [], {}),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(places, value, (path, replacement) => {
         const changed = structuredClone(base);
         let at: Record<string, unknown> = changed;

@@ -1,5 +1,5 @@
 // @quick
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../../labs/index';
 import { pack } from '../pack';
@@ -67,7 +67,7 @@ describe('the short form', () => {
     }
   }, 60_000);
 
-  it('keeps irregular groups and links, and their order', () => {
+  it('keeps irregular groups and links, and their order', async () => {
     const rarely = <T>(usual: T, ...others: T[]) =>
       fc.oneof(
         { weight: 8, arbitrary: fc.constant(usual) },
@@ -80,8 +80,8 @@ describe('the short form', () => {
       note: rarely<string | undefined>(undefined, 'odd'),
     });
     const groups = fc.array(fc.array(member, { minLength: 1, maxLength: 5 }), { minLength: 1, maxLength: 3 });
-    const changes = fc.infiniteStream(rarely('', 'missing', 'slow', 'oneWay'));
-    fc.assert(
+    const changes = fc.iterator(rarely('', 'missing', 'slow', 'oneWay'), { minLength: Infinity });
+    await fc.assert(
       fc.property(groups, changes, fc.boolean(), (all, change, isReversed) => {
         const nodes = all.flatMap((members, g) =>
           members.map(({ skips, x, ...rest }, i): ScenarioNode => {
