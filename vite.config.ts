@@ -33,7 +33,7 @@ const forBrowser: BuildEnvironmentOptions = {
 };
 
 const forNode: BuildEnvironmentOptions = {
-  target: 'node20',
+  target: 'node26',
   copyPublicDir: false,
   rolldownOptions: {
     // V8 folds top-level constants into the code that it compiles, but not variables.
@@ -87,7 +87,7 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
     // Files share the modules of their worker: loading every kind anew for each takes longer than most tests.
     isolate: false,
     // Modules are read again from `node_modules` as long as their source is the same: half the time of a small run.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     // A machine that does much else at the same time is slow, not wrong.
     testTimeout: 30_000,
     hookTimeout: 120_000,

@@ -138,6 +138,10 @@ export async function goTo(page: Page, second: number): Promise<void> {
   await clock(page).toBe(second);
 }
 
+/** These show abbreviated data, and are named by a sentence in other words. The manual lists that as a known gap. */
+const NAMED_BY_SENTENCE = 'td > button, [role="gridcell"], [data-line], button[data-end], [data-clip]';
+const LABEL_IN_NAME = { id: 'label-content-name-mismatch', selector: `:not(${NAMED_BY_SENTENCE})` };
+
 /**
  * The barriers for assistive technology, as axe finds them.
  * @param within selector of the part to look through, by default the whole page
@@ -145,7 +149,8 @@ export async function goTo(page: Page, second: number): Promise<void> {
  * @returns a line for each violation
  */
 export async function barriers(page: Page, within = 'html', rules?: string[]): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(`${axe.source}; axe.configure(${JSON.stringify({ rules: [LABEL_IN_NAME] })})`);
   return page.evaluate(
     async ([selector, only]) => {
       // Colours on their way to others are none that anybody reads.

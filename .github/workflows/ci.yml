@@ -30,7 +30,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # As in a user's fresh clone, this installs the packages and finds a browser.
       - run: npm test
       - uses: actions/upload-artifact@v7

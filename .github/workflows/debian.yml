@@ -20,8 +20,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: ${{ inputs.minutes }}
     container:
-      # The oldest supported Node. Windows, macOS and Pages use the recommended one.
-      image: node:20-bookworm
+      image: node:26-bookworm
       # Browsers leave child processes behind, and need more shared memory than a container gets.
       options: --init --shm-size=2g
     steps:

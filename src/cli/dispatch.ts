@@ -49,7 +49,7 @@ export function printError(error: unknown): void {
 
 function saveMemory(): void {
   setFlagsFromString('--optimize-for-size');
-  // In Node 24 this compiler takes tens of megabytes, and a long run gains no speed from it.
+  // This compiler takes tens of megabytes, and a long run gains no speed from it.
   setFlagsFromString('--no-maglev');
 }
 

@@ -30,7 +30,7 @@ export function givePulse(pulse: Pulse): void {
   });
 }
 
-/** The threads at work. Node 20 tells only the processor time of all together. */
+/** The threads at work. `process.cpuUsage` tells only the processor time of all together. */
 const watched = new Set<unknown>();
 
 function processorMs(): number {

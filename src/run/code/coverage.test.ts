@@ -27,7 +27,7 @@ beforeAll(async () => {
     build: {
       ssr: join(import.meta.dirname, 'testing/v8-coverage.ts'),
       outDir: folder,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: {
         treeshake: false,
         optimization: { inlineConst: false },
@@ -88,7 +88,7 @@ it('lights the statements that V8 saw run, in each lab', { timeout: 600_000 }, a
   }
   const input = JSON.stringify(cases.map(({ job }) => job));
   const program = join(folder, 'run/code/testing/v8-coverage.js');
-  // Node 24 does not count a call that optimised code has inlined.
+  // V8 does not count a call that optimised code has inlined.
   const words = ['--no-opt', '--no-maglev', program];
   const coverage = JSON.parse(execFileSync(process.execPath, words, { input }).toString()) as Coverage;
 

@@ -8,13 +8,12 @@ import { checkWritable, diskProblem, failInOneSentence, Failure, root } from './
 const INSTALL = 'npm ci --include=dev --include=optional';
 
 /**
- * Why the packages do not run on a version of Node, or null. `engines` in `package.json` says the same.
+ * Why Faultline does not run on a version of Node, or null. `engines` in `package.json` says the same.
  * @param {string} version
  */
 export function nodeProblem(version) {
-  const [major, minor] = version.split('.').map(Number);
-  if (major >= 24 || (major === 22 && minor >= 13) || (major === 20 && minor >= 19)) return null;
-  return `Faultline needs Node 24 or newer, 22 from 22.13 on, or 20 from 20.19 on; this is ${version}: install Node 24.`;
+  if (parseInt(version) >= 26) return null;
+  return `Faultline needs Node 26 or newer; this is ${version}: install Node 26.`;
 }
 
 /** @typedef {{ version?: string, optional?: boolean, os?: string[], cpu?: string[] }} Package */

@@ -26,17 +26,7 @@ it('every package runs on each version of Node that ours names', () => {
 });
 
 it('another version of Node gets one sentence, which README agrees with', () => {
-  for (const version of [
-    '18.20.0',
-    '20.18.3',
-    '20.19.0',
-    '21.7.0',
-    '22.11.0',
-    '22.13.0',
-    '23.9.0',
-    '24.0.0',
-    '27.1.0',
-  ])
+  for (const version of ['20.19.0', '24.16.0', '25.9.0', '26.0.0', '27.1.0'])
     expect(nodeProblem(version) === null, version).toBe(satisfies(version, own));
   const [, needs] = /needs (.*);/.exec(nodeProblem('22.11.0') ?? '') ?? [];
   expect(textOf('README.md')).toContain(needs);

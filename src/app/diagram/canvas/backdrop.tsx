@@ -37,7 +37,7 @@ export function Backdrop({ diagram: { frames, headings = [] } }: { diagram: Diag
               <button
                 type="button"
                 className={classes(styles.collapseButton, 'nopan')}
-                aria-label={`Collapse ${frame.group}`}
+                aria-label={`Collapse ${frame.group} ×${frame.nodes.length}`}
                 title="Collapse the group"
                 onClick={() => {
                   select(null);

@@ -7,9 +7,9 @@ import {
   ReactFlow,
   ReactFlowProvider,
   useReactFlow,
-  useStore,
-  type EdgeChange,
-  type NodeChange,
+  useViewportStore,
+  type EdgeChangeset,
+  type NodeChangeset,
 } from '@xyflow/react';
 import { use, useCallback, useEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -104,7 +104,7 @@ function Topology(props: CanvasProps) {
   useBlameOnHover();
   const { scene, nodes, edges } = useGraph(diagram, dragged);
   const onNodesChange = useCallback(
-    (changes: NodeChange<CardNode>[]) => {
+    (changes: NodeChangeset<CardNode>) => {
       for (const change of changes) {
         if (change.type === 'position' && change.position) {
           if (change.dragging === false) drop(change.id, change.position);
@@ -165,6 +165,7 @@ function Topology(props: CanvasProps) {
           minZoom={0.5}
           maxZoom={3}
           nodesConnectable={false}
+          elevateEdgesOnSelect={false}
           nodesDraggable={
             isWide &&
             !diagram.headings &&
@@ -202,7 +203,7 @@ function TransformedNextMessage({ diagram, ...props }: DiagramOverlayProps & { d
     <NextMessage
       {...props}
       avoid={diagram.headings ?? NONE}
-      transform={useStore((state) => state.transform)}
+      transform={useViewportStore((state) => state.transform)}
     />
   );
 }
@@ -234,7 +235,7 @@ function nodeToSelect({ cards }: Diagram, id: string): string {
   return nodeOfCard(useLab.getState(), cards.find((card) => card.id === id)?.nodes ?? []) ?? id;
 }
 
-function selectLink(changes: EdgeChange<LinkEdge>[]): void {
+function selectLink(changes: EdgeChangeset<LinkEdge>): void {
   for (const change of changes) {
     if (change.type === 'select' && change.selected) select(linkOf(change.id));
   }

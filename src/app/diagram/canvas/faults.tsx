@@ -1,5 +1,5 @@
 /** Chooses the layer that draws faults over the diagram. */
-import { useStore, ViewportPortal } from '@xyflow/react';
+import { useViewportStore, ViewportPortal } from '@xyflow/react';
 import { useMemo, type ReactNode } from 'react';
 import type { Scene } from '../../../drawing/diagram/scene';
 import { useWireTexts } from '../detail/wire-texts';
@@ -32,7 +32,7 @@ export function Faults(props: FaultsProps): ReactNode {
 }
 
 function Partitions({ placed, ...props }: FaultsProps): ReactNode {
-  const transform = useStore((store) => store.transform);
+  const transform = useViewportStore((store) => store.transform);
   const texts = useWireTexts(({ boxes }) => boxes);
   const obstacles = useMemo(() => [...(placed.headings ?? []), ...texts], [placed, texts]);
   return (

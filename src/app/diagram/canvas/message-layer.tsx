@@ -1,5 +1,5 @@
 /** The 2D canvas below the node cards, on which links and messages are animated, and one above them for timeouts. */
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { type Flash, type Frame } from '../../../protocol/messages';
 import type { Pen } from '../../../drawing/pens/pen';
@@ -172,7 +172,7 @@ export function MessageLayer({
   const canvas = useRef<HTMLCanvasElement>(null);
   const badges = useRef<HTMLCanvasElement>(null);
   const painter = useRef<Painter | null>(null);
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().viewportStore;
 
   useEffect(() => {
     if (!canvas.current || !badges.current) return;

@@ -1,5 +1,5 @@
 /** The React Flow node that renders the card of a simulated node, or of a collapsed group. */
-import { Handle, Position as Side, useStore, type Node, type NodeProps } from '@xyflow/react';
+import { Handle, Position as Side, useViewportStore, type Node, type NodeProps } from '@xyflow/react';
 import { Maximize2, Minimize2 } from 'lucide-react';
 import { memo, use, useMemo } from 'react';
 import { standInRoleOf } from '../../../scenario/cards/stands-for';
@@ -101,7 +101,7 @@ export const NodeCard = memo(function NodeCard({
     summary && data.level !== 'team'
       ? tooltipOf(data.title, summary, statusOf(summary, fault)[0])
       : data.title;
-  const isZoomedIn = useStore((store) => store.transform[2] > DETAIL_ZOOM);
+  const isZoomedIn = useViewportStore((store) => store.transform[2] > DETAIL_ZOOM);
   const level = data.level === 'line' && height > MAX_LINE_HEIGHT ? 'plain' : data.level;
   const space = { id, level, width };
   const expandButton = use(CanExpand) && data.hasDetail && !isGroup && (

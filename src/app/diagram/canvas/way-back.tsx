@@ -1,5 +1,5 @@
 /** The button that brings back a diagram which was panned or zoomed out of sight. */
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { Scan } from 'lucide-react';
 import type { Box } from '../../../drawing/geometry';
 import { Button } from '../../../ui/button';
@@ -7,7 +7,7 @@ import styles from './canvas.module.css';
 import { isOutOfSight, requestFit } from './fit';
 
 export function WayBack({ cards }: { cards: readonly Box[] }) {
-  const isLost = useStore(({ transform: [x, y, zoom], width, height }) =>
+  const isLost = useViewportStore(({ transform: [x, y, zoom], width, height }) =>
     isOutOfSight(cards, { x: -x / zoom, y: -y / zoom, width: width / zoom, height: height / zoom }),
   );
   if (!isLost) return null;

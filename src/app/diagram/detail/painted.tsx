@@ -1,5 +1,5 @@
 /** Paints the marks of an expanded card on a 2D canvas during playback. */
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { readTokens } from '../../../drawing/pens/colours';
 import { pixelRatioOf } from '../../../ui/fit-canvas';
@@ -25,7 +25,7 @@ const tokens: Tokens = (name) => {
 export function PaintedMarks({ marks, width, height }: Size & { marks: readonly Mark[] }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const paintedMarks = useRef(marks);
-  const zoom = useStore(({ transform }) => transform[2]);
+  const zoom = useViewportStore(({ transform }) => transform[2]);
   useEffect(() => {
     const [element, pen] = [canvas.current, canvas.current?.getContext('2d')];
     if (!element || !pen) return;

@@ -1,5 +1,5 @@
 /** Makes the nodes and links that a drawing shows clickable. The drawing itself may be painted on a canvas. */
-import { useStore } from '@xyflow/react';
+import { useNodesStore } from '@xyflow/react';
 import type { MouseEvent } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { presentNodes } from '../../state/run/nodes';
@@ -27,7 +27,7 @@ function selectHandlers(selection: NodeOrLink) {
 
 /** The nodes that a card draws and that have no card of their own: members of a group, or hidden nodes. */
 export function NodeTargets({ marks }: { marks: readonly Mark[] }) {
-  const cards = useStore(({ nodes }) => nodes);
+  const cards = useNodesStore(({ nodes }) => nodes);
   const ids = useLab(
     useShallow((state) => presentNodes(state).filter((id) => !cards.some((card) => card.id === id))),
   );

@@ -1,5 +1,5 @@
 /** A layer over the diagram that draws partitions as walls and, at a failure, the few messages that explain it. */
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useLayoutEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Sketch, CodeVerdict } from '../../../nodes/own-code/view';
@@ -35,7 +35,7 @@ function useSketch(): Sketch | null {
 
 /** While a sketch is shown, its simplified layout replaces `placed` through `useOverlay`. */
 export function SketchLayer({ placed }: { placed: Diagram }) {
-  const [x, y, zoom] = useStore(({ transform }) => transform);
+  const [x, y, zoom] = useViewportStore(({ transform }) => transform);
   const sketch = useSketch();
   const activePartitions = useLab(
     useShallow((state) => activeClips(state).filter(({ input }) => nodesCutOffBy(input).length > 0)),

@@ -52,9 +52,9 @@ export function Card({
         aria-pressed={isSelected}
         aria-label={[
           `${canLink ? 'Link with ' : ''}${name}`,
-          part?.title ?? specOf(kinds, front).title,
           `${number} ${unit}`.trim(),
           ...remarks,
+          part?.title ?? specOf(kinds, front).title,
           ...(guesses.length > 0 ? [counted(guesses.length, 'guess', 'guesses')] : []),
         ].join(', ')}
         onDoubleClick={({ target }) => {

@@ -56,7 +56,10 @@ function sizeOf(document: DocumentNode): Size {
       }
       if (!one.selectionSet) return [];
       const below = together(sizeOfSet(one.selectionSet));
-      return { depth: 1 + below.depth, nodes: pageOf(one, variables.coerced) * (1 + below.nodes) };
+      return {
+        depth: 1 + below.depth,
+        nodes: pageOf(one, variables.variableValues.coerced) * (1 + below.nodes),
+      };
     });
   return together(sizeOfSet(operation.selectionSet));
 }

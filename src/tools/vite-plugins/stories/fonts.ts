@@ -4,23 +4,15 @@ import { join } from 'node:path';
 import type { Rolldown } from 'vite';
 
 const PACKAGES = 'node_modules/@fontsource-variable';
-const FONTS = [
-  { id: 'inter', family: 'Inter Variable', weights: '100 900' },
-  { id: 'jetbrains-mono', family: 'JetBrains Mono Variable', weights: '100 800' },
-];
+const FONTS = ['inter', 'jetbrains-mono'];
 
-/** One rule for each script that a font covers. A font that comes late is not used, because the text would move. */
+/** The packages' rules, one for each script. A font that comes late is not used, because the text would move. */
 function fontRules(addressOf: (id: string, file: string) => string): string {
-  const rules = FONTS.flatMap(({ id, family, weights }) => {
-    const ranges = readFileSync(
-      join(import.meta.dirname, '../../../..', PACKAGES, id, 'unicode.json'),
-      'utf8',
-    );
-    return Object.entries(JSON.parse(ranges) as Record<string, string>).map(([subset, range]) => {
-      const source = `url(${addressOf(id, `${id}-${subset}-wght-normal.woff2`)}) format('woff2-variations')`;
-      return `@font-face { font-family: '${family}'; font-weight: ${weights}; font-display: optional; src: ${source}; unicode-range: ${range}; }`;
-    });
-  });
+  const rules = FONTS.map((id) =>
+    readFileSync(join(import.meta.dirname, '../../../..', PACKAGES, id, 'index.css'), 'utf8')
+      .replaceAll('font-display: swap', 'font-display: optional')
+      .replace(/url\(\.\/files\/(.+?)\)/g, (_, file: string) => `url(${addressOf(id, file)})`),
+  );
   return rules.join('\n');
 }
 
