@@ -25,7 +25,8 @@ export function releasedLab({ scenario, invariants }: Lab): ReleasedLab {
 
 /**
  * The variants to store for a revision. One that an earlier release had too keeps what is `stored`, so that its hashes
- * stay, and only gains the new variants.
+ * stay, and gains the new variants. A new one may take over settings that selected an older one, so the older ones then
+ * get today's conditions.
  */
 export function releasedVariants(
   lesson: Lesson | null,
@@ -40,7 +41,11 @@ export function releasedVariants(
   const added = variants.list
     .filter(({ id }) => !kept.list.some((one) => one.id === id))
     .map((one) => Object.fromEntries(RELEASED_FIELDS.map((field) => [field, one[field]])));
-  return { ...kept, list: [...kept.list, ...added] as ReleasedVariants['list'] };
+  const older = kept.list.map((one) => {
+    const today = added.length > 0 ? variants.list.find(({ id }) => id === one.id) : undefined;
+    return today ? { ...one, when: today.when } : one;
+  });
+  return { ...kept, list: [...older, ...added] as ReleasedVariants['list'] };
 }
 
 export const VARIANT_HASHES = join(import.meta.dirname, 'released-variants.txt');
