@@ -19,7 +19,8 @@ export interface TextIndex {
   hasTerm: (term: string) => boolean;
 }
 
-const FIELD_BOOSTS = { title: 3, type: 2, keywords: 2, context: 2, passage: 1 };
+/** Few entries have keywords, so MiniSearch finds any list of them long, and scores a match low before the boost. */
+const FIELD_BOOSTS = { title: 3, type: 2, keywords: 4, context: 2, passage: 1 };
 /** A page or a definition ranks above a text that mentions it. Experiments repeat what their story says. */
 const TYPE_BOOSTS: Partial<Record<SearchEntry['type'], number>> = {
   Page: 2,
