@@ -6,7 +6,7 @@ import type { Plugin } from 'vitest/config';
 export function listsStayFresh(): Plugin {
   return {
     name: 'lists-stay-fresh',
-    configureVitest: ({ experimental_defineCacheKeyGenerator: defineKey }) => {
+    configureVitest: ({ defineCacheKeyGenerator: defineKey }) => {
       defineKey(({ id, sourceCode }) =>
         /import\.meta\.glob|@shown/.test(sourceCode) ||
         /(\?(story|code|functions)|:variant-names|:search-entries)$/.test(id)

@@ -68,14 +68,14 @@ describe('a typed query', () => {
   it.each([
     ['{ users {', 'Syntax Error: Expected Name, found <EOF>.'],
     ['{ me { nam } }', 'Cannot query field "nam" on type "User". Did you mean "name"?'],
-    ['mutation { me }', 'Send exactly one query.'],
+    ['mutation { me }', 'The mutation operation is not supported by the schema.'],
     ['query a { me { id } } query b { me { id } }', 'Send exactly one query.'],
     ['{ me { ...F } } fragment F on User { ...F }', 'Cannot spread fragment "F" within itself.'],
     ['{ users(first: -1) { id } }', 'Argument "first" must be from 1 to 100.'],
     ['{ users(first: null) { id } }', 'Argument "first" must be from 1 to 100.'],
     [
       'query ($n: Int!) { users(first: $n) { id } }',
-      'Variable "$n" of required type "Int!" was not provided.',
+      'Variable "$n" has invalid value: Expected a value of non-null type "Int!" to be provided.',
     ],
     ['{ me { posts { author { posts { id } } } } }', 'The query is 4 levels deep. The limit is 3.'],
     ['{ users { posts { id } } }', 'The query asks for 110 nodes. The limit is 100.'],
