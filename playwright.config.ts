@@ -57,7 +57,7 @@ export default defineConfig<object, { engineName: string }>({
     })),
   ],
   webServer: {
-    command: `${BUILD}npx vite preview --host 127.0.0.1 --port ${PORT} --strictPort`,
+    command: `${BUILD}npx vite preview --host 127.0.0.1 --port ${PORT} --strictPort --bypass-lock`,
     url: `http://127.0.0.1:${PORT}`,
     reuseExistingServer: false,
     // The first build draws the pictures of all stories.

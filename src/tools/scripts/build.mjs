@@ -37,6 +37,12 @@ export function buildProblem(said) {
 }
 
 /**
+ * The options of a build into a folder that no other process writes. Vite would otherwise refuse a second build.
+ * @param {string} folder
+ */
+export const intoOwnFolder = (folder) => ['--outDir', folder, '--emptyOutDir', '--bypass-lock'];
+
+/**
  * Builds the page, or what the words name.
  * @param {string[]} words options of `vite build`
  * @throws Failure
@@ -93,7 +99,7 @@ export function nodeBundle(entry, mode = 'node') {
   const folder = join(cache, `${name}@${Math.round(newestMs(join(root, 'src')))}`);
   if (!existsSync(folder)) {
     const own = join(cache, `${name}-${process.pid}`);
-    viteBuild('--ssr', `src/${entry}.ts`, '--outDir', own, '--emptyOutDir', '--mode', mode);
+    viteBuild('--ssr', `src/${entry}.ts`, ...intoOwnFolder(own), '--mode', mode);
     const old = readdirSync(cache)
       .filter((other) => other.startsWith(`${name}@`))
       .map((other) => join(cache, other));

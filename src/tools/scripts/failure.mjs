@@ -48,7 +48,7 @@ const NO_REASON =
  */
 export function reasonIn(said) {
   const lines = stripVTControlCharacters(said).split(/\r?\n/);
-  const thrown = lines.findIndex((line) => /^\w*Error\b/.test(line));
+  const thrown = lines.findIndex((line) => /^\s*\w*Error\b/.test(line));
   const first = lines.slice(Math.max(0, thrown)).find((line) => !NO_REASON.test(line)) ?? 'no reason given';
   const place = /─\[ ?(.+?:\d+):\d+ ?\]/.exec(lines.join('\n'))?.[1];
   const reason = first.replace(/^\s*(\w*Error: )?(\[\S+\] )?|[.:\s]+$/g, '');

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
-import { buildProblem, renameWhenFree, root, VITE } from './build.mjs';
+import { buildProblem, intoOwnFolder, renameWhenFree, root, VITE } from './build.mjs';
 import { Failure } from './failure.mjs';
 
 /** The file that marks such a build. */
@@ -38,7 +38,7 @@ function takeOver(folder) {
  */
 export async function finishBuild() {
   const folder = join(root, 'node_modules', '.cache', 'faultline', `page-${process.pid}`);
-  const words = ['build', '--logLevel', 'error', '--outDir', folder, '--emptyOutDir'];
+  const words = ['build', '--logLevel', 'error', ...intoOwnFolder(folder)];
   const child = spawn(process.execPath, [VITE, ...words], { cwd: root, stdio: ['ignore', 'ignore', 'pipe'] });
   let said = '';
   child.stderr.on('data', (chunk) => (said += String(chunk)));
