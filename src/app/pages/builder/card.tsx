@@ -160,7 +160,7 @@ function Port({
       data-inlet={port === null || undefined}
       data-state={isUsed ? 'used' : required ? 'needed' : undefined}
       tabIndex={port === null ? -1 : undefined}
-      aria-label={port === null ? `Draw a link to ${card}` : `Draw a link from ${card}: ${title}`}
+      aria-label={`Draw a link ${port === null ? 'to' : 'from'} ${card}: ${title}`}
       aria-pressed={isLinkOrigin}
       onClick={() => {
         const { linking } = useInteraction.getState();
