@@ -54,7 +54,7 @@ test('a teacher sends a task, and gets the result back @slow', async ({ page }) 
   await page.getByLabel('Make “Crash s2” a task').check();
   await page.getByLabel('Caption').fill('<b>Four</b> servers.');
   await page.getByLabel('Prediction at slide 1').selectOption({ label: 'Will any request fail?' });
-  await expect(page.getByRole('region', { name: 'Your assignment' })).toContainText('at the next slide: Yes');
+  await expect(page.getByRole('region', { name: 'Your assignment' })).toContainText('by the next slide: Yes');
   expect(await barriers(page, '[aria-label="Your assignment"]')).toEqual([]);
   const saving = page.waitForEvent('download');
   await button(page, 'Save as a file').click();
