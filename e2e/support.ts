@@ -139,7 +139,7 @@ export async function goTo(page: Page, second: number): Promise<void> {
 }
 
 /** These show abbreviated data, and are named by a sentence in other words. The manual lists that as a known gap. */
-const NAMED_BY_SENTENCE = 'td > button, [role="gridcell"], [data-line], button[data-end], [data-clip]';
+const NAMED_BY_SENTENCE = 'td > button, [role="gridcell"], [role="option"], button[data-end], [data-clip]';
 const LABEL_IN_NAME = { id: 'label-content-name-mismatch', selector: `:not(${NAMED_BY_SENTENCE})` };
 
 /**
