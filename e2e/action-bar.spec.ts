@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { isLong } from '../src/kernel/testing/effort';
 import { DRAWN, flawsBeside } from './bar-flaws';
+import { slowTagOf } from './slow-tag';
 import {
   choose,
   clip,
@@ -17,7 +18,6 @@ import {
   test,
   testedLabs,
 } from './support';
-import { slowTagOf } from '../src/labs/testing/sample';
 
 const WINDOWS = [
   { width: 1440, height: 790 },

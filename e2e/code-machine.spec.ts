@@ -1,7 +1,7 @@
 /** The state machine above the code, below the diagram, and in its own view. */
 import type { Locator, Page } from '@playwright/test';
+import { slowTagOf } from './slow-tag';
 import { expect, placeOf, openAt, openTool, openView, test, workbench } from './support';
-import { slowTagOf } from '../src/labs/testing/sample';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 

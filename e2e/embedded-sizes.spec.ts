@@ -1,7 +1,8 @@
 /** Labs in frames of several widths: no word is under 12 px, and none is cut off. */
 import type { Frame, Page } from '@playwright/test';
 import { isInSample } from '../src/kernel/testing/effort';
-import { SAMPLE, slowTagOf } from '../src/labs/testing/sample';
+import { SAMPLE } from '../src/labs/testing/sample';
+import { slowTagOf } from './slow-tag';
 import { expect, test, testedLabs } from './support';
 
 /** Without a height, the frame gets the one that it asks for. The others are those of code that is in use. */

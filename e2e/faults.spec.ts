@@ -1,8 +1,8 @@
 /** Crash, Partition, Spike and Heal keep their place, and work in every view by mouse, touch and keyboard. */
 import type { Page } from '@playwright/test';
-import { slowTagOf } from '../src/labs/testing/sample';
 import { armFault, cutOffButton, drawBetween, target, TARGETS, toolHint } from './fault-tools';
 import { settle, targetsOf } from './random-user/screen';
+import { slowTagOf } from './slow-tag';
 import { barriers, clip, expect, node, openAt, openView, test, testedLabs, workbench } from './support';
 
 test.beforeEach(({ page }) => page.setViewportSize({ width: 1366, height: 650 }));

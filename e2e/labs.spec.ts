@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { isInSample, isLong } from '../src/kernel/testing/effort';
-import { SAMPLE, slowTagOf } from '../src/labs/testing/sample';
+import { SAMPLE } from '../src/labs/testing/sample';
 import { expectFinish } from './finish/rules';
 import {
   expectAccessible,
@@ -12,6 +12,7 @@ import {
   expectFitOnPhone,
   LAPTOP,
 } from './lab-layout';
+import { slowTagOf } from './slow-tag';
 import { spoiltWords } from './spoilt-words';
 import {
   command,

@@ -1,5 +1,6 @@
 /** The letter of a step, the bar of a message, the state of a server, and the words of a statechart. */
 import type { Locator, Page } from '@playwright/test';
+import { slowTagOf } from './slow-tag';
 import {
   barriers,
   expect,
@@ -13,7 +14,6 @@ import {
   test,
   workbench,
 } from './support';
-import { slowTagOf } from '../src/labs/testing/sample';
 
 const letter = (page: Page): Locator => page.locator('[data-letter]');
 const bar = (page: Page): Locator => page.getByRole('group', { name: /^Message .+ from / });

@@ -4,9 +4,9 @@ import { watchScreen } from './random-user/checks';
 import { play } from './random-user/moves';
 import { settle } from './random-user/screen';
 import { User } from './random-user/user';
+import { slowTagOf } from './slow-tag';
 import { notePaintedWords } from './stage-flaws';
 import { chart, expect, node, openAt, test, testedLabs, workbench } from './support';
-import { slowTagOf } from '../src/labs/testing/sample';
 
 const SEED = Number(process.env.FAULTLINE_SEED ?? 1);
 /** Between them they have cards, groups, rings and logs, and requests that are many, few and queued. */

@@ -8,7 +8,8 @@ import { guide as retries } from '../src/labs/retries/talk';
 import type { Guide, Stop } from '../src/scenario/formats/guides/guide';
 import type { Lab } from '../src/scenario/lab/types';
 import { isInSample } from '../src/kernel/testing/effort';
-import { SAMPLE, slowTagOf } from '../src/labs/testing/sample';
+import { SAMPLE } from '../src/labs/testing/sample';
+import { slowTagOf } from './slow-tag';
 import { flawsOf, notePaintedWords, type Wanted } from './stage-flaws';
 import { barriers, expect, guideOf, labOf, node, openAt, openLab, press, test, testedLabs } from './support';
 
