@@ -14,11 +14,14 @@ const LETTERS: readonly (readonly [number, string])[] = [
   [66, '#$*+-0123456789<=>PRSZ~×−'],
   [78, '&BT€KACDGHUVXYNOQ'],
   [93, 'wMm'],
+  [109, '◆⇧'],
+  [135, '↔'],
 ];
 const WIDTHS = new Map(
   LETTERS.flatMap(([width, letters]) => letters.split('').map((one) => [one, width] as const)),
 );
-const WIDEST = 105;
+/** For all other letters. */
+const OTHER = 105;
 /** Every letter of the monospaced font has this share of the size. */
 const MONO = 0.6;
 const NOT_BOLD = 0.97;
@@ -33,6 +36,6 @@ interface Font {
 export function widthOf(words: string, { size = USUAL_SIZE, isBold, isMono }: Font = {}): number {
   if (isMono) return words.length * size * MONO;
   let width = 0;
-  for (const letter of words) width += WIDTHS.get(letter) ?? WIDEST;
+  for (const letter of words) width += WIDTHS.get(letter) ?? OTHER;
   return (width * size * (isBold ? 1 : NOT_BOLD)) / 100;
 }
