@@ -12,7 +12,14 @@ import {
   type RunSlide,
   type TalkSlide,
 } from '../../../scenario/formats/talks/talk';
-import { animate, installFakeBrowser, openPage, settle } from '../../state/run/testing/page';
+import {
+  animate,
+  finish as done,
+  installFakeBrowser,
+  openPage,
+  settle,
+  until,
+} from '../../state/run/testing/page';
 import { sampleText } from '../share/testing/samples';
 
 installFakeBrowser();
@@ -25,22 +32,6 @@ beforeEach(() => {
     },
   );
 });
-
-/** Lets the page run until this has happened. Code that is loaded on demand takes real time. */
-async function until(isDone: () => boolean): Promise<void> {
-  while (!isDone()) {
-    await animate(1, 100);
-    await vi.dynamicImportSettled();
-  }
-}
-
-async function done<T>(action: Promise<T>): Promise<T> {
-  let isOver = false;
-  const over = action.finally(() => (isOver = true));
-  await settle();
-  await until(() => isOver);
-  return over;
-}
 
 async function openSpeaker() {
   const { controller, state, worker, notices } = await openPage();

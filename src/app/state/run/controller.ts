@@ -58,6 +58,7 @@ export class RunController {
   private openingSpec: RunSpec | null = null;
   /** The run is fast-forwarding or jumping to another time. */
   private isSeeking = false;
+  private jumps = 0;
 
   get playing(): boolean {
     return this.playback.value === 'running';
@@ -269,8 +270,15 @@ export class RunController {
     this.tickPlan.alarm = { atUs, action };
   }
 
+  /** @returns tells whether a jump has begun since this call. An answer that comes after one must not undo it. */
+  watchForJump(): () => boolean {
+    const { jumps } = this;
+    return () => this.jumps > jumps;
+  }
+
   /** Goes to a time, or to the moment after a number of events. During a jump, only the latest request is kept. */
   async seek(us: number, events?: number): Promise<void> {
+    this.jumps++;
     const busy = this.seekTo !== null;
     this.seekTo = { us: Math.max(0, Math.round(us)), events };
     if (busy) return;
@@ -294,6 +302,7 @@ export class RunController {
     params: Requests[T]['ask'],
     resumes = true,
   ): Promise<ResponseOf<T> | null> {
+    this.jumps++;
     const wasPlaying = this.playing;
     this.playback.send({ type: 'seek' });
     this.isSeeking = true;
@@ -313,7 +322,8 @@ export class RunController {
   /** Adds an input at the playhead. In the past this starts a branch, and the old future is kept. */
   async act(act: ActionRequest): Promise<void> {
     if (this.leaveReplay) await this.leaveReplay();
-    const from = this.frames.latest?.position;
+    // During a jump the latest frame shows the time that the run is leaving.
+    const from = this.playback.value === 'seeking' ? undefined : this.frames.latest?.position;
     const request = this.request('act', { ...act, label: labelOf(act) });
     // On a slow device each round trip costs a frame, so the tick that shows the effect does not wait.
     if (this.playing) this.ticker.tickNow(true);

@@ -2,6 +2,7 @@
 import type { FollowQuery, WhyQuery } from '../../../protocol/messages';
 import { waitsForCause } from '../cause';
 import { loadAndRun } from '../loading/on-demand';
+import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { showChain, useWhy } from './store';
 
@@ -16,11 +17,9 @@ export async function askWhy(about: WhyQuery | null, isPaused = false): Promise<
   // While single-stepping, the question is about the current step.
   if (step || !useWhy.getState().canReplay)
     return showChain(about ?? { about: 'event', event: position.events });
-  const load = () => import('./player');
-  await loadAndRun(
-    'The replay',
-    load,
-    ({ startReplay: begin }) => begin(about, isPaused),
+  await loadAndStart(
+    () => import('./player'),
+    ({ startReplay }) => startReplay(about, isPaused),
     'The request could not be replayed.',
   );
 }
@@ -33,10 +32,19 @@ export function replayRequest(request: number, isPaused = false): Promise<void> 
 /** Follows a request hop by hop. */
 export async function followRequest(query: FollowQuery): Promise<void> {
   if (!useWhy.getState().canReplay || waitsForCause('The way of a request')) return;
-  await loadAndRun(
-    'The replay',
+  await loadAndStart(
     () => import('./follow'),
     ({ startFollowing }) => startFollowing(query),
     'The request could not be followed.',
   );
+}
+
+/** Starts a replay once its code is there, unless the user has gone to another time meanwhile. */
+function loadAndStart<T extends object>(
+  load: () => Promise<T>,
+  start: (code: T) => Promise<void>,
+  failureMessage: string,
+): Promise<void> {
+  const hasJumped = controller.watchForJump();
+  return loadAndRun('The replay', load, (code) => (hasJumped() ? undefined : start(code)), failureMessage);
 }

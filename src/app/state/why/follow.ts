@@ -22,10 +22,11 @@ import { storeReplay, useWhy } from './store';
 export async function startFollowing(query: FollowQuery): Promise<void> {
   await controller.leaveReplay?.();
   const earlierOrigin = endReplay();
+  const hasJumped = controller.watchForJump();
   const here = await pauseForReplay();
   const { opened } = useLab.getState();
   const replay = await loadReplay(query);
-  if (useLab.getState().opened !== opened) return;
+  if (useLab.getState().opened !== opened || hasJumped()) return;
   if (!replay) {
     // A client that could not send has said why.
     if (!('sentAtUs' in query)) notify('There is no such request. Choose another time on the chart.');

@@ -63,12 +63,13 @@ export async function startReplay(about: WhyQuery | null, isPaused: boolean): Pr
   if (isRequesting) return;
   isRequesting = true;
   if (useWhy.getState().replay?.result) await leaveReplay();
+  const hasJumped = controller.watchForJump();
   const origin = usePlayer.getState().origin ?? (await pauseForReplay());
   const { opened } = useLab.getState();
   const { position, impact, isOfReport } = origin;
   const replay = await controller.request('replay', { about, untilUs: position.us, impact, isOfReport });
   isRequesting = false;
-  if (useLab.getState().opened !== opened) return;
+  if (useLab.getState().opened !== opened || hasJumped()) return;
   if (!replay) {
     if (origin.wasPlaying && !usePlayer.getState().origin) controller.play();
     if (about) await showChain(about);

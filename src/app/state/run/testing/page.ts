@@ -38,6 +38,23 @@ export async function animate(frames: number, everyMs = 16): Promise<void> {
   }
 }
 
+/** Lets the page run until this has happened. Code that is loaded on demand takes real time. */
+export async function until(isDone: () => boolean): Promise<void> {
+  while (!isDone()) {
+    await animate(1, 100);
+    await vi.dynamicImportSettled();
+  }
+}
+
+/** The result of an action that may load code, or wait for frames. */
+export async function finish<T>(action: Promise<T>): Promise<T> {
+  let isOver = false;
+  const over = action.finally(() => (isOver = true));
+  await settle();
+  await until(() => isOver);
+  return over;
+}
+
 /** Opens a lab on a new page and lets it run. */
 export async function openPage() {
   vi.resetModules();
