@@ -3,6 +3,9 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { appendToLog, copyPlain, createLog, findNonPlainData, logItem, type AppendLog } from './plain';
 
+/** With any other size, fast-check empties the lists that lie deep in a tree. */
+const AT_ANY_DEPTH = { size: 'max', maxLength: 10, maxKeys: 10 } as const;
+
 /** Any tree of plain data. */
 const plain = fc.letrec((tie) => ({
   leaf: fc.oneof(
@@ -17,13 +20,15 @@ const plain = fc.letrec((tie) => ({
     fc.array(fc.string()).map((values) => new Set(values)),
   ),
   value: fc.oneof({ depthSize: 'medium' }, tie('leaf'), tie('typed'), tie('list'), tie('record'), tie('map')),
-  list: fc.array(tie('value')),
+  list: fc.array(tie('value'), AT_ANY_DEPTH),
   record: fc.dictionary(
     fc.string().filter((name) => name !== '__proto__'),
     tie('value'),
-    { noNullPrototype: true },
+    { ...AT_ANY_DEPTH, noNullPrototype: true },
   ),
-  map: fc.array(fc.tuple(fc.oneof(fc.string(), fc.integer()), tie('value'))).map((pairs) => new Map(pairs)),
+  map: fc
+    .array(fc.tuple(fc.oneof(fc.string(), fc.integer()), tie('value')), AT_ANY_DEPTH)
+    .map((pairs) => new Map(pairs)),
 })).value;
 
 /** All objects in a tree. */

@@ -18,7 +18,7 @@ function problemOf(text: string): string {
 describe('JSON', () => {
   it('is read as every other program reads it', async () => {
     await fc.assert(
-      fc.property(fc.json(), fc.nat(4), (text, indent) => {
+      fc.property(fc.json({ depthSize: 'medium' }), fc.nat(4), (text, indent) => {
         const value: unknown = JSON.parse(text);
         expect(valueOf(text)).toEqual(value);
         expect(valueOf(JSON.stringify(value, null, indent))).toEqual(value);
@@ -90,7 +90,7 @@ describe('what is no JSON is refused with its place and its cause', () => {
 
   it('never throws, and goes on to the end of what it is given in no time', async () => {
     await fc.assert(
-      fc.property(fc.string(), fc.json(), fc.nat(), (junk, json, at) => {
+      fc.property(fc.string(), fc.json({ depthSize: 'medium' }), fc.nat(), (junk, json, at) => {
         const place = at % (json.length + 1);
         const read = readJson(json.slice(0, place) + junk + json.slice(place));
         if (!read.ok) expect(read.problem).toMatch(/^line \d+, column \d+: ./);

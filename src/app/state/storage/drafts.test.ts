@@ -118,7 +118,7 @@ describe('a text that makes no sense', () => {
 
   it('may be anything', async () => {
     await fc.assert(
-      fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
+      fc.property(fc.oneof(fc.string(), fc.json({ depthSize: 'medium' })), (text) => {
         const { kept } = parseStoredDraft(text, 'load-balancing', NOW_MS);
         expect(kept.text).toBe(text);
         expect(readDraft(kept).ok).toBe(false);

@@ -50,10 +50,13 @@ describe('what is kept', () => {
     const kept = browser();
     const { loadFields: recall, saveFields: remember, said } = await page();
     await fc.assert(
-      fc.property(fc.dictionary(fc.stringMatching(/^[a-z]+$/), fc.jsonValue()), (fields) => {
-        remember('taste', FORM, fields);
-        expect(recall('taste', FORM)).toEqual(JSON.parse(JSON.stringify(fields)));
-      }),
+      fc.property(
+        fc.dictionary(fc.stringMatching(/^[a-z]+$/), fc.jsonValue({ depthSize: 'medium' })),
+        (fields) => {
+          remember('taste', FORM, fields);
+          expect(recall('taste', FORM)).toEqual(JSON.parse(JSON.stringify(fields)));
+        },
+      ),
     );
     expect(JSON.parse(kept.get('taste') ?? '')).toMatchObject({ $version: 3 });
     expect(said()).toEqual([]);

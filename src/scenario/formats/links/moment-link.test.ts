@@ -95,10 +95,14 @@ describe('a short form that makes no sense', () => {
 
   it('with anything in place of any field is taken or refused in a sentence', async () => {
     await fc.assert(
-      fc.property(fc.constantFrom(...Object.keys(good)), fc.jsonValue({ maxDepth: 4 }), (field, junk) => {
-        const checked = read({ ...good, [field]: junk });
-        if (!checked.ok) expect(checked.problem).toMatch(/\.$/);
-      }),
+      fc.property(
+        fc.constantFrom(...Object.keys(good)),
+        fc.jsonValue({ maxDepth: 4, depthSize: 'medium' }),
+        (field, junk) => {
+          const checked = read({ ...good, [field]: junk });
+          if (!checked.ok) expect(checked.problem).toMatch(/\.$/);
+        },
+      ),
       { numRuns: 1_000 },
     );
   });

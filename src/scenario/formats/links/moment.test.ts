@@ -170,7 +170,7 @@ describe('a moment that makes no sense', () => {
 describe('anything at all', () => {
   it('is taken or refused in a sentence, and never throws', async () => {
     await fc.assert(
-      fc.property(fc.anything({ maxDepth: 4 }), (content) => {
+      fc.property(fc.anything({ maxDepth: 4, depthSize: 'medium' }), (content) => {
         const checked = checkMoment(content);
         expect(checked.ok).toBe(false);
       }),
@@ -180,7 +180,7 @@ describe('anything at all', () => {
   it('in place of any field is taken or refused in a sentence', async () => {
     const paths = fc.constantFrom(...Object.keys(written()));
     await fc.assert(
-      fc.property(paths, fc.jsonValue({ maxDepth: 3 }), (field, junk) => {
+      fc.property(paths, fc.jsonValue({ maxDepth: 3, depthSize: 'medium' }), (field, junk) => {
         const checked = checkMoment(written({ [field]: junk }));
         // A checked moment can be written and checked again.
         if (checked.ok) expect(checkMoment(writeMoment(checked.value))).toEqual(checked);

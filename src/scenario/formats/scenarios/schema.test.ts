@@ -128,6 +128,7 @@ describe('a scenario from outside', () => {
 
   it('never throws, whatever comes', async () => {
     const anything = fc.anything({
+      depthSize: 'medium',
       withBigInt: true,
       withDate: true,
       withMap: true,
@@ -149,7 +150,7 @@ describe('a scenario from outside', () => {
   it('never throws when one place of a good one is changed to anything, and what it takes can be built or is refused in words', async () => {
     const places = fc.constantFrom(...paths(base));
     const value = fc.oneof(
-      fc.anything(),
+      fc.anything({ depthSize: 'medium' }),
       fc.constantFrom(0, -1, 1e9, '', 'clients', 'servers', 's1', true, null, [], {}),
     );
     await fc.assert(
