@@ -12,14 +12,7 @@ import {
   type RunSlide,
   type TalkSlide,
 } from '../../../scenario/formats/talks/talk';
-import {
-  animate,
-  finish as done,
-  installFakeBrowser,
-  openPage,
-  settle,
-  until,
-} from '../../state/run/testing/page';
+import { finish as done, installFakeBrowser, openPage, settle, until } from '../../state/run/testing/page';
 import { sampleText } from '../share/testing/samples';
 
 installFakeBrowser();

@@ -23,7 +23,7 @@ async function openWithReplays() {
     'Send a request': () => sendRequest('readers', { operation: 'read', key: 3 }),
   };
   const reset = async () => {
-    await finish(controller.openLab('cache-eviction', await loadLab('cache-eviction')!));
+    await finish(controller.openLab('cache-eviction', await (loadLab('cache-eviction') ?? expect.fail())));
     await finish(controller.runUntil(ASKED_US));
   };
   /** Calls back after each message from the worker. */
