@@ -58,7 +58,6 @@ export class RunController {
   private openingSpec: RunSpec | null = null;
   /** The run is fast-forwarding or jumping to another time. */
   private isSeeking = false;
-  private jumps = 0;
 
   get playing(): boolean {
     return this.playback.value === 'running';
@@ -272,13 +271,11 @@ export class RunController {
 
   /** @returns tells whether a jump has begun since this call. An answer that comes after one must not undo it. */
   watchForJump(): () => boolean {
-    const { jumps } = this;
-    return () => this.jumps > jumps;
+    return this.playback.watchForJump();
   }
 
   /** Goes to a time, or to the moment after a number of events. During a jump, only the latest request is kept. */
   async seek(us: number, events?: number): Promise<void> {
-    this.jumps++;
     const busy = this.seekTo !== null;
     this.seekTo = { us: Math.max(0, Math.round(us)), events };
     if (busy) return;
@@ -302,7 +299,6 @@ export class RunController {
     params: Requests[T]['ask'],
     resumes = true,
   ): Promise<ResponseOf<T> | null> {
-    this.jumps++;
     const wasPlaying = this.playing;
     this.playback.send({ type: 'seek' });
     this.isSeeking = true;

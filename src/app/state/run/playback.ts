@@ -34,13 +34,20 @@ export function nextPlaybackState(state: PlaybackState, event: PlaybackEvent): P
 /** Holds the current state, and reports it after each event. */
 export class PlaybackMachine {
   value: PlaybackState = 'loading';
+  private jumps = 0;
   private readonly onChange: (state: PlaybackState) => void;
 
   constructor(onChange: (state: PlaybackState) => void) {
     this.onChange = onChange;
   }
 
+  watchForJump(): () => boolean {
+    const { jumps } = this;
+    return () => this.jumps > jumps;
+  }
+
   send(event: PlaybackEvent): void {
+    if (event.type === 'seek') this.jumps++;
     this.value = nextPlaybackState(this.value, event);
     this.onChange(this.value);
   }
