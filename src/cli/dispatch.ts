@@ -1,9 +1,9 @@
 /** Runs the command that the arguments name. */
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { setFlagsFromString } from 'node:v8';
 import { labEntries } from '../labs/index';
 import { loadLesson } from '../labs/lessons';
+import { saveMemory } from '../library/heap';
 import { listLabs } from '../library/labs';
 import { UsageError } from '../library/usage-error';
 import { alarmIn, guardThisThread } from '../library/watchdog';
@@ -45,12 +45,6 @@ export function printError(error: unknown): void {
   note(error instanceof Error ? (alarmIn(error)?.message ?? error.message) : String(error));
   const expected = error instanceof Error && ['UsageError', 'ScenarioProblem'].includes(error.name);
   process.exitCode = expected ? 2 : 1;
-}
-
-function saveMemory(): void {
-  setFlagsFromString('--optimize-for-size');
-  // This compiler takes tens of megabytes, and a long run gains no speed from it.
-  setFlagsFromString('--no-maglev');
 }
 
 async function dispatch(words: string[], entry: URL): Promise<void> {
