@@ -1,6 +1,5 @@
 /** Whatever is drawn can be broken in the same way: a click shows its actions right beside it. */
 import type { Locator, Page } from '@playwright/test';
-import { isLong } from '../src/kernel/testing/effort';
 import { DRAWN, flawsBeside } from './bar-flaws';
 import { slowTagOf } from './slow-tag';
 import {
@@ -24,7 +23,10 @@ const WINDOWS = [
   { width: 1280, height: 590 },
   { width: 390, height: 664 },
 ];
-/** Between them they draw nodes as cards, as members of a card, and in the views that labs open with. */
+/**
+ * Between them they draw nodes as cards, as members of a card, and in the views that labs open with. The random user
+ * measures the bar in every lab.
+ */
 const SAMPLE = [
   'gossip',
   'raft',
@@ -56,7 +58,7 @@ async function expectActionsOfEachSort(page: Page, within: Locator, where: strin
   }
 }
 
-for (const id of testedLabs.filter((one) => isLong || SAMPLE.includes(one))) {
+for (const id of testedLabs.filter((one) => SAMPLE.includes(one))) {
   test(`what ${id} draws has its actions beside it, in any window${slowTagOf(id, ['gossip', 'raft'])}`, async ({
     page,
   }) => {
