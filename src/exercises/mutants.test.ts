@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { murmur3 } from '../kernel/shared/hash';
 import { exercises } from './shared/list';
-import { verdictOf } from './testing/checks';
+import { checked, verdictOf } from './testing/checks';
 import { mutantsOf } from './testing/mutants';
 import { js, rightSolution } from './testing/solutions';
 
@@ -16,7 +16,7 @@ const SURVIVORS = JSON.parse(readFileSync('src/exercises/testing/survivors.json'
   Record<string, Record<string, Survivor>>
 >;
 
-describe.each(exercises)('a mutant of $id', { timeout: 600_000 }, ({ id: exercise }) => {
+describe.each(exercises)('a mutant of $id', { timeout: 600_000 }, ({ id: exercise, seeds }) => {
   const listed = SURVIVORS[exercise] ?? {};
   const all = mutantsOf(rightSolution(exercise).source).sort((a, b) => murmur3(a.id) - murmur3(b.id));
 
@@ -30,9 +30,10 @@ describe.each(exercises)('a mutant of $id', { timeout: 600_000 }, ({ id: exercis
       expect(['failed', 'unsure']).toContain(await verdictOf(exercise, js(source)));
     });
 
+  // These behave like the right solution, which `course.test.ts` checks with many more seeds.
   for (const { id, source } of all.filter((one) => isLong && one.id in listed))
     it(`is harmless, and passes: ${id}`, async () => {
-      expect(await verdictOf(exercise, js(source))).toBe('passed');
+      expect((await checked(exercise, js(source), { seeds: seeds / 5 })).verdict).toBe('passed');
     });
 });
 
