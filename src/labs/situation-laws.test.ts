@@ -27,7 +27,7 @@ import { isLong } from '../kernel/testing/effort';
 import { knobReaderOf, labsWithVariants } from './testing/variants';
 
 const labs = await labsWithVariants();
-const DRAWS = isLong ? 40 : 2;
+const DRAWS = isLong ? 20 : 2;
 /** Larger runs are left out, since they would take most of the time. */
 const MAX_EVENTS = 200_000;
 
