@@ -10,19 +10,11 @@ export function limitHeapGrowth(): void {
   setFlagsFromString('--heap-growing-percent=50');
 }
 
-/**
- * Keeps the memory of a long run close to its live data.
- * @param dropsOldObjects the run makes garbage that only a full collection frees. More of these cost time
- */
-export function saveMemory(dropsOldObjects: boolean): void {
+/** Keeps the heap close to its live data from now on. */
+export function saveMemory(): void {
+  setFlagsFromString('--optimize-for-size');
   // This compiler takes tens of megabytes, and a long run gains no speed from it.
   setFlagsFromString('--no-maglev');
-  if (!dropsOldObjects) {
-    // Otherwise the young generation doubles again and again, however little survives in it.
-    setFlagsFromString('--semi-space-growth-factor=1');
-    return;
-  }
-  setFlagsFromString('--optimize-for-size');
   // Each full collection sets the heap size at which the next one starts. The last one did so without the flag.
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();
