@@ -22,7 +22,6 @@ import { runLab } from './run';
 import { outages } from '../labs/outages/index';
 import { printSchema } from './schema';
 import { searchLab } from './search';
-import { readServeOptions, servePage } from './serve';
 import { sweepLab } from './sweep';
 import { commandUsage, programUsage } from './usage';
 import { readWords } from './words';
@@ -57,6 +56,8 @@ async function dispatch(words: string[], entry: URL): Promise<void> {
   } else if (values.help === true || (command === undefined && !isPackage))
     process.stdout.write(command === undefined ? programUsage() : commandUsage(command));
   else if (command === undefined) {
+    // Importing `node:http` takes over 10 MB, which the other commands do not need.
+    const { readServeOptions, servePage } = await import('./serve');
     await servePage(join(dirname(fileURLToPath(entry)), '..', 'page'), readServeOptions(words));
   } else if (command === 'list' && values.outages === true) listOutages(values.json === true);
   else if (command === 'list') await list(values.json === true);
