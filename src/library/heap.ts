@@ -10,10 +10,18 @@ export function limitHeapGrowth(): void {
   setFlagsFromString('--heap-growing-percent=50');
 }
 
-/** Keeps the heap close to its live data from now on. */
-export function saveMemory(): void {
+/**
+ * Keeps the heap close to its live data from now on.
+ * @param dropsOldObjects the run makes garbage that only a full collection frees
+ */
+export function saveMemory(dropsOldObjects: boolean): void {
+  if (!dropsOldObjects) {
+    // Otherwise the young generation keeps doubling, however little survives in it.
+    setFlagsFromString('--semi-space-growth-factor=1');
+    return;
+  }
   setFlagsFromString('--optimize-for-size');
-  // This compiler takes tens of megabytes, and a long run gains no speed from it.
+  // This compiler takes tens of megabytes.
   setFlagsFromString('--no-maglev');
   // Each full collection sets the heap size at which the next one starts. The last one did so without the flag.
   setFlagsFromString('--expose-gc');

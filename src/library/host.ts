@@ -8,5 +8,5 @@ export interface Host {
   /** The script of a thread. It calls `serveThread`. */
   thread: URL;
   /** Makes the process collect garbage sooner, which costs time. Only a host that owns its process has this. */
-  saveMemory?: () => void;
+  saveMemory?: (dropsOldObjects: boolean) => void;
 }

@@ -14,10 +14,7 @@ import { narratedRun } from './narrated-run';
 import type { SignalSeries } from './types';
 import { scopeOfRun } from './variant';
 
-/**
- * A narrated run discards its metrics windows when V8 already counts them as old objects. From about this length on,
- * they would fill most of the heap.
- */
+/** From about this length on, garbage would fill most of the heap. */
 const LONG_RUN_US = 3_600 * US_PER_S;
 
 export interface RunWords extends PlanWords {
@@ -39,7 +36,8 @@ export function runSubject(
   const isAsRecorded = recorded && ![options.seed, options.until, options.set, options.input].some(Boolean);
   const events = isAsRecorded ? recorded.moment.events || Infinity : Infinity;
   const scope = scopeOfRun(host.catalogue, found, plan);
-  if (plan.inputs.length > 0 && plan.untilUs > LONG_RUN_US) host.saveMemory?.();
+  // A run with inputs is narrated, and discards its metrics windows when V8 already counts them as old objects.
+  if (plan.untilUs > LONG_RUN_US) host.saveMemory?.(plan.inputs.length > 0);
   const { summary, refusals, told: text } = narratedRun(host.catalogue, plan, events, scope);
   // An input without an effect is part of the run, as in the page.
   for (const sentence of refusals) host.note(sentence);
