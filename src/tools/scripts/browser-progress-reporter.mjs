@@ -50,6 +50,11 @@ export default class BrowserProgressReporter {
     );
   }
 
+  /** @param {string | Buffer} chunk what a test has printed, such as its measurements */
+  onStdOut(chunk) {
+    process.stdout.write(chunk);
+  }
+
   /** @param {import('@playwright/test/reporter').TestError} error */
   onError({ message }) {
     console.error(message);
