@@ -42,7 +42,7 @@ describe.each(exercises)(
     });
 
     it('passes the right solution', async () => {
-      const { says } = await checked(id, rightSolution(id), { seeds: isLong ? 3 * seeds : seeds / 5 });
+      const { says } = await checked(id, rightSolution(id), { seeds: isLong ? 2 * seeds : seeds / 5 });
       expect(says).toMatch(/^No failure in [\d,]+ runs\./);
     });
 

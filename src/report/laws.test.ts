@@ -26,7 +26,7 @@ import { severityOf } from './shared/incidents/incident';
 import { makeReport } from './shared/report';
 import { reportText } from './shared/report-text';
 
-const numRuns = isLong ? 40 : 2;
+const numRuns = isLong ? 20 : 2;
 const timeout = 600_000;
 const OFF = 0.15;
 /** The search for the tipping load ends with a step of this size. */

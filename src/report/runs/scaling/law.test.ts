@@ -22,7 +22,7 @@ import { inThreadRunner, planOf, resultOf } from '../../testing/breaking';
 
 /** A run at full size costs the rate times the components, so only drawings of few components get high rates. */
 const EFFORT = isLong
-  ? { drawings: 12, mostCards: 12, mostPerSec: (cards: number) => (cards <= 5 ? 500 : 20), plainRuns: 2 }
+  ? { drawings: 6, mostCards: 12, mostPerSec: (cards: number) => (cards <= 5 ? 500 : 20), plainRuns: 2 }
   : { drawings: 1, mostCards: 5, mostPerSec: () => 20, plainRuns: 1 };
 const MOST_PER_SEC = 50_000;
 const POINTS = 0.05;

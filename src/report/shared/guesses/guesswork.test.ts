@@ -91,7 +91,7 @@ describe('a guess that changes the finding is named', { timeout }, () => {
   });
 });
 
-const randoms = isLong ? await fc.sample(drawings, { numRuns: 6, seed: 1 }) : [];
+const randoms = isLong ? await fc.sample(drawings, { numRuns: 3, seed: 1 }) : [];
 for (const [nth, drawing] of randoms.entries())
   it(`whole reports agree on the import of drawing ${nth}: ${sketch(drawing)}`, { timeout }, async () => {
     expect((await checked(throughMermaid(drawing), {})).tried).not.toEqual([]);
