@@ -166,6 +166,25 @@ for (const [what, impact, sentence] of [
   });
 }
 
+test('the seed and hash in Inspect stay folded or unfolded, as they were left', async ({ page }) => {
+  const hash = page.getByText('trace hash');
+  const summary = page.getByText('Seed and hash of this run');
+  await openAt(page, 'raft', 2);
+  await workbench(page).openInspect('State');
+  for (const isOpen of [false, true]) {
+    await visitAgain(page);
+    await openAt(page, 'raft', 2);
+    // Without a selection, the tab Events opens unless they are unfolded.
+    if (!isOpen) await page.getByRole('button', { name: 'State', exact: true }).click();
+    await expect(summary).toBeVisible();
+    await expect(hash).toBeVisible({ visible: isOpen });
+    await summary.click();
+    await expect(hash).toBeVisible({ visible: !isOpen });
+  }
+  await page.waitForFunction(() => localStorage.getItem('faultline.prefs')?.includes('"runFacts":false'));
+  await expect(summary).toBeVisible();
+});
+
 test('with storage that is damaged a lab runs @slow', async ({ browser }) => {
   const { page, errors } = await pageWith(browser, () => {
     const names = ['faultline.prefs', 'faultline.layout.raft', 'faultline.draft.raft'];

@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import { useCause } from './cause';
 import { useLab } from './run/store';
+import { usePrefs } from './storage/prefs';
 
 export type InspectTab = 'state' | 'events';
 
@@ -16,9 +17,10 @@ useLab.subscribe(({ selection, labId }, before) => {
   if (selection !== before.selection || labId !== before.labId) chooseInspectTab(null);
 });
 
-/** The events of an outage are withheld while its cause is open. */
+/** Unfolded, the seed and hash count as a selection. The events of an outage are withheld while its cause is open. */
 export function currentInspectTab(): InspectTab {
   const { selection, labId } = useLab.getState();
   const hasEvents = useCause.getState().openIn !== labId;
-  return useInspectTab.getState().chosen ?? (selection === null && hasEvents ? 'events' : 'state');
+  const hasState = selection !== null || usePrefs.getState().runFacts;
+  return useInspectTab.getState().chosen ?? (!hasState && hasEvents ? 'events' : 'state');
 }

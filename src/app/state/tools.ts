@@ -49,3 +49,11 @@ export function moreChartsFrom(stored: Partial<Record<string, unknown>>): boolea
     ? stored.tools.includes('charts')
     : !hadPanel(stored) && stored.showCharts === true;
 }
+
+/** Reads whether the seed and hash are unfolded. In older versions, an open *Inspect* always showed them. */
+export function runFactsFrom(stored: Partial<Record<string, unknown>>): boolean {
+  if (typeof stored.runFacts === 'boolean') return stored.runFacts;
+  return Array.isArray(stored.tools)
+    ? stored.tools.includes('inspect')
+    : hadPanel(stored) && stored.tab === 'inspect';
+}

@@ -11,9 +11,11 @@ import type { ActionGroup } from '../../state/actions/action';
 import { linkActions, messageActions, nodeActions } from '../../state/actions/actions';
 import { useIsCauseOpen } from '../../state/cause';
 import { formatMoment, formatSpan } from '../../../drawing/text/format';
+import { chooseInspectTab } from '../../state/inspect-tab';
 import { targetNodes } from '../../state/lesson/unused';
 import { knobSpec } from '../../state/run/knob-spec';
 import { NONE, select, useLab } from '../../state/run/store';
+import { setRunFacts, usePrefs } from '../../state/storage/prefs';
 import { WhyButton } from '../../views/why-button';
 import { ExperimentItem } from './experiment-item';
 import { Knob } from './knob';
@@ -41,6 +43,7 @@ export function Inspect() {
 function NothingSelected() {
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const ids = useLab(useShallow(targetNodes));
+  const areFactsOpen = usePrefs((prefs) => prefs.runFacts);
   return (
     <div className={styles.body}>
       <p className={styles.empty}>Select a node, a link or a message to see its state.</p>
@@ -58,7 +61,15 @@ function NothingSelected() {
             </Button>
           ))}
       </div>
-      <details className={styles.details}>
+      <details
+        className={styles.details}
+        open={areFactsOpen}
+        onToggle={(event) => {
+          setRunFacts(event.currentTarget.open);
+          // Folding them away must not change the tab.
+          chooseInspectTab('state');
+        }}
+      >
         <summary>Seed and hash of this run</summary>
         <RunFacts />
       </details>

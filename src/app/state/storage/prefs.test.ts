@@ -47,6 +47,7 @@ const DEFAULTS = {
   pinned: [],
   singleKeys: true,
   moreCharts: false,
+  runFacts: false,
   views: {},
 };
 
@@ -72,6 +73,7 @@ describe('preferences', () => {
       tools: ['inspect'],
       singleKeys: false,
       moreCharts: true,
+      runFacts: true,
       views: { raft: ['ring', 'log-grid'] },
     };
     first.usePrefs.setState(mine as never);
@@ -104,15 +106,24 @@ describe('preferences', () => {
       '{"state":{"theme":null,"tab":"inspect","singleKeys":true,"showSidebar":false,"showCharts":false,"showPanel":true,"hiddenLines":[]},"version":0}';
     const { kept } = browser(released);
     const { usePrefs } = await import('./prefs');
-    expect(usePrefs.getState()).toEqual({ ...DEFAULTS, tools: ['inspect'] });
+    expect(usePrefs.getState()).toEqual({ ...DEFAULTS, tools: ['inspect'], runFacts: true });
     usePrefs.setState({ theme: 'dark' });
     // The first pages read only version 0, and ignore fields that they do not know.
     const { state } = JSON.parse(released) as { state: object };
     expect(JSON.parse(kept.get(KEY) ?? '')).toEqual({
-      state: { ...state, theme: 'dark' },
+      state: { ...state, theme: 'dark', runFacts: true },
       version: 0,
       $version: 1,
     });
+  });
+
+  it.each([
+    [{ tools: ['inspect'] }, true],
+    [{ tools: ['log'] }, false],
+    [{ tab: 'inspect', showPanel: false }, false],
+    [{ tools: ['inspect'], runFacts: false }, false],
+  ])('unfold the seed and hash only where an older version showed them: %j', async (state, isOpen) => {
+    expect((await prefsOf(stored(state))).runFacts).toBe(isOpen);
   });
 
   it('that another tab has changed meanwhile stay', async () => {

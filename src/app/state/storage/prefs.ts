@@ -1,7 +1,7 @@
 /** The user's preferences, stored in this browser. */
 import { create } from 'zustand';
 import { fieldsOf, loadFields, saveFields, type StorageFormat } from './storage';
-import { moreChartsFrom, toolsFrom, type ToolId } from '../tools';
+import { moreChartsFrom, runFactsFrom, toolsFrom, type ToolId } from '../tools';
 
 export type Theme = 'dark' | 'light';
 interface Prefs {
@@ -14,6 +14,8 @@ interface Prefs {
   /** Keyboard shortcuts without a modifier are enabled. */
   singleKeys: boolean;
   moreCharts: boolean;
+  /** The seed and hash are unfolded in *Inspect*. */
+  runFacts: boolean;
   /** The views that were left open, by lab. Other labs open with their default layout. */
   views: Readonly<Partial<Record<string, readonly string[]>>>;
 }
@@ -30,6 +32,7 @@ function storedPrefs(): Prefs {
     ...toolsFrom(stored),
     singleKeys: stored.singleKeys !== false,
     moreCharts: moreChartsFrom(stored),
+    runFacts: runFactsFrom(stored),
     views: Object.fromEntries(
       Object.entries(fieldsOf(stored.views)).map(([lab, ids]) => [lab, stringsIn(ids)]),
     ),
@@ -45,8 +48,12 @@ export const usePrefs = create<Prefs>(storedPrefs);
 usePrefs.subscribe((prefs, before) => {
   const changed = Object.entries(prefs).filter(([name, value]) => value !== before[name as keyof Prefs]);
   if (changed.length === 0) return;
-  // Changes by another tab are kept.
-  const state = { ...fieldsOf(loadFields(STORAGE_KEY, FORMAT).state), ...Object.fromEntries(changed) };
+  // Changes by another tab are kept. Without `runFacts`, these would be read as the preferences of an older version.
+  const state = {
+    runFacts: prefs.runFacts,
+    ...fieldsOf(loadFields(STORAGE_KEY, FORMAT).state),
+    ...Object.fromEntries(changed),
+  };
   // The earliest releases accept only their own version number, 0.
   saveFields(STORAGE_KEY, FORMAT, { state, version: 0 });
 });
@@ -104,6 +111,10 @@ export function togglePinned(id: ToolId): void {
 
 export function setMoreCharts(moreCharts: boolean): void {
   usePrefs.setState({ moreCharts });
+}
+
+export function setRunFacts(runFacts: boolean): void {
+  usePrefs.setState({ runFacts });
 }
 
 export function allowSingleKeys(singleKeys: boolean): void {
