@@ -118,9 +118,10 @@ describe('time', () => {
     worker().hangs = true;
     const ticks = () => worker().got.filter(({ type }) => type === 'tick').length;
     const before = ticks();
-    await animate(60);
+    // A slow worker needs seconds for a tick.
+    await animate(49, 100);
     expect(ticks()).toBe(before + 1);
-    await animate(10);
+    await animate(3, 100);
     expect(ticks()).toBe(before + 2);
   });
 

@@ -1,8 +1,12 @@
 /** The playback loop: while the run plays, it reports the elapsed real time to the worker on each animation frame. */
 import { frameLoad } from './frame-load';
 
-/** The next tick waits for the frame of the previous one, but no longer than this. */
-const TICK_LOST_MS = 1_000;
+/**
+ * The next tick waits for the frame of the previous one, but no longer than this. A slow worker may compute a tick for
+ * 1.5 s, after it has answered earlier requests. A tick that does not wait moves the run on before the charts have read
+ * their data, and they then differ from the cards.
+ */
+const TICK_LOST_MS = 5_000;
 
 export interface Tickable {
   readonly playing: boolean;
