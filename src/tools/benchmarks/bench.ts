@@ -43,7 +43,7 @@ interface Line extends Cells {
 /**
  * Runs the benchmark.
  * @param words rows whose name contains all of them are run; all rows when there are none
- * @returns the exit code: 1 when a goal was missed
+ * @returns the exit code: 1 when a goal was missed or a row failed
  */
 export async function bench(words: readonly string[], setting: Setting): Promise<number> {
   if (words.some((word) => word === '--help' || word === '-h')) {
@@ -64,16 +64,27 @@ export async function bench(words: readonly string[], setting: Setting): Promise
     const nameWidth = Math.max(...[...pairs, ...singles].map(({ name }) => name.length));
     const lines: Line[] = [];
     printLine(HEADINGS, '', nameWidth);
-    for (const row of [...pairs, ...singles]) {
-      const line = await ('measure' in row ? measureSingle(row) : measurePair(row));
-      printLine(line, line.met ? 'ok' : 'missed', nameWidth);
-      lines.push(line);
-    }
+    for (const row of [...pairs, ...singles]) lines.push(await runRow(stage, row, nameWidth));
     printSummary(lines);
     if (words.length > 0) printAll(lines);
     return lines.every(({ met }) => met) ? 0 : 1;
   } finally {
     await stage.close();
+  }
+}
+
+/** A row that cannot be measured counts as not met. The rest still run, because all rows take an hour or more. */
+async function runRow(stage: Stage, row: PairRow | SingleRow, nameWidth: number): Promise<Line> {
+  try {
+    const line = await ('measure' in row ? measureSingle(row) : measurePair(row));
+    printLine(line, line.met ? 'ok' : 'missed', nameWidth);
+    return line;
+  } catch (error) {
+    const line = { name: row.name, ours: '', peer: '', ratio: '', scaled: '', goal: '', met: false };
+    printLine(line, 'failed', nameWidth);
+    console.error(error instanceof Error ? error.message : String(error));
+    await stage.closePages();
+    return line;
   }
 }
 

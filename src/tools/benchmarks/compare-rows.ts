@@ -36,10 +36,19 @@ function compareRow(stage: Stage, name: string, withinMs: number, needsAllSeeds:
   });
 }
 
-/** Runs in the page: from Enter in a field until every cell has a value for the new number. */
-async function timeChange(field: HTMLElement): Promise<number> {
+/**
+ * Runs in the page: from Enter in a field until every cell has a value for the new number. That number is one step
+ * lower, or one step higher if it is at the bottom of its range.
+ */
+async function timeChange(field: HTMLInputElement): Promise<number> {
+  const press = (key: string) => field.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+  const before = field.value;
+  for (const key of ['ArrowDown', 'ArrowUp']) {
+    if (field.value === before) press(key);
+    await new Promise(requestAnimationFrame);
+  }
   const fromMs = performance.now();
-  field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+  press('Enter');
   // The field is marked in the same render that empties the cells.
   while (!field.closest('[data-changed="true"]') || document.querySelector('tbody td > span')) {
     if (performance.now() - fromMs > 120_000)
@@ -59,7 +68,7 @@ async function matrixWithNumbers(stage: Stage, id: string): Promise<Page | null>
   return page;
 }
 
-/** The first field of a lab goes down by a quarter. */
+/** Changes the first field of each lab. */
 function changedNumberRow(stage: Stage): SingleRow {
   return medianLabRow(
     stage,
@@ -68,14 +77,10 @@ function changedNumberRow(stage: Stage): SingleRow {
     async (id) => {
       const page = await matrixWithNumbers(stage, id);
       if (!page) return null;
-      const field = page.locator(`${FILLED} input`).first();
-      const text = await field.inputValue({ timeout: 120_000 });
-      await field.fill(
-        text.replace(/^[\d.]+/, (digits) =>
-          String(Number(digits) >= 2 ? Math.floor(0.75 * Number(digits)) : 0.75 * Number(digits)),
-        ),
-      );
-      const ms = await field.evaluate(timeChange);
+      const ms = await page
+        .locator(`${FILLED} input`)
+        .first()
+        .evaluate(timeChange, undefined, { timeout: 120_000 });
       await page.context().close();
       return ms;
     },

@@ -163,7 +163,9 @@ export function medianLabRow(
     measure: async () => {
       const labs: { id: string; ms: number }[] = [];
       for (const { id } of labEntries) {
-        const ms = await timeIn(id);
+        const ms = await timeIn(id).catch((cause: unknown) => {
+          throw new Error(`In ${id}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+        });
         if (ms !== null) labs.push({ id, ms });
       }
       return labs.sort((a, b) => b.ms - a.ms);

@@ -65,6 +65,11 @@ export class Stage {
     return context.newPage();
   }
 
+  /** Closes what a failed row has left open, which would slow the next rows down. */
+  async closePages(): Promise<void> {
+    for (const context of (await this.browser)?.contexts() ?? []) await context.close();
+  }
+
   private async launch(): Promise<Browser> {
     const { chromium } = await import('playwright');
     const executablePath = this.setting.findBrowser() ?? undefined;
