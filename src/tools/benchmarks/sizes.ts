@@ -17,6 +17,15 @@ const SETTLE_MS = 2_000;
 /** The charts are loaded after the lab itself. */
 const CHARTS = 'src/app/charts/live/plot.tsx';
 
+/** An entry of Vite's manifest. `imports` holds the keys of other entries. */
+interface Chunk {
+  file: string;
+  imports?: readonly string[];
+  isWorker?: boolean;
+}
+
+type Manifest = Readonly<Record<string, Chunk>>;
+
 /** Scripts that a lab had loaded when it ran. */
 interface Visit {
   lab: string;
@@ -61,20 +70,22 @@ async function visit(stage: Stage, lab: string): Promise<Visit> {
   await page.locator('.react-flow__node, [data-node]').first().waitFor();
   await page.waitForTimeout(SETTLE_MS);
   await page.context().close();
-  // The manifest lists all scripts of the page except the first. The others belong to its worker.
-  const manifest = manifestOf(folder);
-  const ofPage = new Set(['start.js', ...Object.values(manifest).map(({ file }) => file)]);
-  const files = [...loaded].filter((file) => file !== manifest[CHARTS].file);
-  return {
-    lab,
-    page: files.filter((file) => ofPage.has(file)),
-    worker: files.filter((file) => !ofPage.has(file)),
-  };
+  return { lab, ...splitScripts([...loaded], manifestOf(folder)) };
 }
 
-function manifestOf(folder: string): Readonly<Record<string, { file: string }>> {
-  const text = readFileSync(join(folder, '.vite', 'manifest.json'), 'utf8');
-  return JSON.parse(text) as Record<string, { file: string }>;
+function manifestOf(folder: string): Manifest {
+  return JSON.parse(readFileSync(join(folder, '.vite', 'manifest.json'), 'utf8')) as Manifest;
+}
+
+/** Tells the page's scripts from the worker's, and leaves out the charts with all that only they import. */
+export function splitScripts(loaded: readonly string[], manifest: Manifest): Omit<Visit, 'lab'> {
+  const charts = manifest[CHARTS];
+  const chunks = Object.values(manifest).filter(({ file }) => loaded.includes(file));
+  const importsOf = ({ imports = [] }: Chunk): string[] => imports.map((key) => manifest[key].file);
+  const neededByOthers = chunks.filter((chunk) => chunk !== charts).flatMap(importsOf);
+  const ofCharts = [charts.file, ...importsOf(charts).filter((file) => !neededByOthers.includes(file))];
+  const worker = chunks.filter(({ isWorker }) => isWorker).map(({ file }) => file);
+  return { page: loaded.filter((file) => !worker.includes(file) && !ofCharts.includes(file)), worker };
 }
 
 function largest(folder: string, visits: readonly Visit[], of: 'page' | 'worker', limitKib: number): Finding {

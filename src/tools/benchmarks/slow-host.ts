@@ -39,7 +39,7 @@ export function slowHost(folder: string, { bitsPerSec, roundTripMs }: Network): 
     void sleep(waitMs).then(async () => {
       const transferMs = ((body.length + HEADER_BYTES) * 8000) / bitsPerSec;
       linkFreeAtMs = Math.max(performance.now(), linkFreeAtMs) + transferMs;
-      await sleep(linkFreeAtMs - performance.now());
+      await sleep(Math.max(0, linkFreeAtMs - performance.now()));
       const type = TYPES[extname(file)] ?? 'application/octet-stream';
       response
         .writeHead(200, { 'content-type': type, 'content-encoding': 'gzip', 'cache-control': 'max-age=600' })

@@ -2,6 +2,7 @@
 /** The row about a talk across labs: the time from PageDown until the next lab is in sight. */
 import type { Page } from 'playwright';
 import { talk } from '../../labs/talks/how-systems-fail';
+import type { TalkSlide } from '../../scenario/formats/talks/talk';
 import type { Stage } from './places';
 import type { SingleRow } from './row';
 import { FAST, figureRow } from './scale';
@@ -21,10 +22,11 @@ async function timeCut(slide: number): Promise<number> {
   return performance.now() - fromMs;
 }
 
-/** On a slide with a matrix, the key reveals each column before it leaves the slide. */
-async function revealMatrix(page: Page): Promise<void> {
-  const columns = await page.locator('[data-screen] tbody tr:first-child [data-hidden="true"]').count();
-  for (let column = 0; column < columns; column++) {
+/** Before it leaves a slide, the key reveals its curve, or each column of its matrix. */
+async function revealAll(page: Page, slide: TalkSlide): Promise<void> {
+  const hiddenCells = page.locator('[data-screen] tbody tr:first-child [data-hidden="true"]');
+  const presses = 'curve' in slide ? 1 : await hiddenCells.count();
+  for (let press = 0; press < presses; press++) {
     await page.keyboard.press('PageDown');
     await page.waitForTimeout(SPEAKING_MS);
   }
@@ -46,7 +48,7 @@ export function talkCuts(stage: Stage): SingleRow {
         .click();
       await page.locator(`[data-screen] [aria-label^="Slide ${index} of"][data-phase="standing"]`).waitFor();
       await page.waitForTimeout(SPEAKING_MS);
-      await revealMatrix(page);
+      await revealAll(page, talk.slides[index - 1]);
       times.push(await page.evaluate(timeCut, index + 1));
     }
     await page.context().close();
