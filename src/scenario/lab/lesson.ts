@@ -10,7 +10,7 @@ import type { KnobValues } from '../model/build';
 import type { Measure } from './measure';
 import { COUNTED_US, PLAIN_GRID, type StepGrid } from './signals';
 import type { Invitation, Lab } from './types';
-import type { SettingDiagram, Variants } from './variants';
+import type { ExpectedFailure, SettingDiagram, Variants } from './variants';
 
 /** The default length of a figure's window, in wall-clock seconds at the lab's pace. */
 export const WATCHED_SEC = 8;
@@ -111,8 +111,13 @@ interface Pressed {
 
 /** What both types of lesson have: the state in which the lab opens, and options for all three steps. */
 interface Opened {
-  /** The knob values with which the lab opens. They turn off the protection that the lesson teaches. */
+  /**
+   * The knob values with which the lab opens. They choose sizes and pace. They hold no correction of the model, and
+   * turn off no safeguard but the one that the lesson teaches.
+   */
   opening?: KnobValues;
+  /** Those of every variant, or of the opening in a lab without variants. */
+  expectedFailures?: readonly ExpectedFailure[];
   /** The variants of the pattern, whose settings apply on top of `opening`. */
   variants?: Variants;
   /** Diagrams for settings outside the toolbar's menu or switch. The first that applies replaces any other. */

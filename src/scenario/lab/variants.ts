@@ -39,6 +39,15 @@ export interface ChartedChoice extends Pick<Variant, 'figure' | 'metric'> {
   first?: { id: 'lesson' | SignalChartId; sinceUs?: number };
 }
 
+/** What a crash or an isolation does to a variant, because that is its lesson. `labs/opening-law.test.ts` checks it. */
+export interface ExpectedFailure {
+  /** Ids of violated invariants, or what lasts beyond a minute after healing: `errors`, `pending` (requests). */
+  of: readonly string[];
+  /** The nodes or groups whose faults cause it. Default: any. */
+  after?: readonly string[];
+  why: string;
+}
+
 export interface Variant {
   /** Its name in addresses and on the command line: `leaky-bucket`. */
   id: string;
@@ -92,6 +101,7 @@ export interface Variant {
   exception?: VariantException;
   /** Ids of the lab's invariants that it does not promise. Their violations are told, but do not cost it a mark. */
   waives?: readonly string[];
+  expectedFailures?: readonly ExpectedFailure[];
   /** It shows several others at once, and so has no row in *Compare*. */
   isCombined?: true;
 }
