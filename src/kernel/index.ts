@@ -10,7 +10,7 @@ export type {
   PolicyUse,
   Unaffected,
 } from './node/contract';
-export { defineNode, failEverything, failRequests, ignore, type DefinedKind } from './node/define-node';
+export { defineNode, failRequests, ignore, type DefinedKind } from './node/define-node';
 export { defineInvariant } from './invariants/define-invariant';
 export { sampleZipf, zipfTable, type Distribution, type DistributionName } from './random/distributions';
 export { memoOf } from './calls/call-record';

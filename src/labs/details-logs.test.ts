@@ -48,7 +48,7 @@ it('a request that its client cancels in a spike shows as no failure', async () 
   const [{ lab }, lesson] = await Promise.all([openLab('cap'), loadLesson('cap')]);
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const inputs = ['3s..8s spike north-ap 10x', '3s..8s spike south-ap 10x'];
-  const knobs = { ...lesson?.opening, 'clients.spikeAddsSessions': false };
+  const knobs = lesson?.opening;
   const session = runFor(lab, 3, { knobs, inputs });
   const cards = lesson?.picture?.opening?.opened ?? [];
   for (let ms = 3500; ms < 9000; ms += 250) {

@@ -1,6 +1,5 @@
 /** The claims of all lesson steps, at several moments and seeds. */
 import { describe, expect, it } from 'vitest';
-import { describedLab } from '../compare/testing/compared';
 import { isLong } from '../kernel/testing/effort';
 import { judgeLesson } from '../run/lesson/judge';
 import type { LessonStepStart } from '../run/lesson/play';
@@ -8,7 +7,6 @@ import { lessonStepsOf, type FixLesson } from '../scenario/lab/lesson';
 import { LATENCY_KNOB } from '../scenario/model/link-settings';
 import { experimentSetup } from '../scenario/lab/experiment';
 import { builtIn } from '../scenario/model/parts';
-import { settingSpecOf } from '../scenario/text/input-label';
 import { loadLesson } from './lessons';
 import { openLab, testedLabs } from './testing/open-lab';
 
@@ -65,11 +63,10 @@ it.each(labs)(
           false,
         ).inputs.map(({ target, args }) => [target, args[0]] as const),
       ]);
-    const { naming } = describedLab(lab, lesson);
     const missing = turned.filter(([target, value]) => {
       const knob = lab.knobs.find((one) => one.target === target);
-      // Every panel has the delay of the links, and none has a switch that only keeps released runs.
-      if (!knob) return target !== LATENCY_KNOB && !('isLegacy' in (settingSpecOf(naming, target) ?? {}));
+      // Every panel has the delay of the links.
+      if (!knob) return target !== LATENCY_KNOB;
       return knob.range !== undefined && (Number(value) < knob.range[0] || Number(value) > knob.range[1]);
     });
     expect([...new Set(missing.map((knob) => knob.join('=')))]).toEqual([]);

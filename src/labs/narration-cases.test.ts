@@ -108,13 +108,6 @@ const CASES: [string, string, number, string, KnobValues?][] = [
   ['raft/linearizable-reads', '10s isolate s1', 14, 'protocolEvent'],
   ['raft/linearizable-reads', '9s crash s1; 10s do c1 request write at s5', 12, 'userEntry'],
   ['backpressure/unbounded', '5s spike clients 10x', 15, 'outOfMemory'],
-  [
-    'cap/cp',
-    '3s spike north-cp 10x; 3s spike south-cp 10x',
-    7,
-    'cancelled',
-    { 'clients.spikeAddsSessions': false },
-  ],
   ['load-balancing/round-robin', '10s spike clients 0.3x', 16, 'throughput !plainCause'],
   ['web-attacks/undefended', '10s do attacker injection', 13, 'actionEffect'],
   ['web-attacks/parameterised-queries', '10s do attacker injection', 13, 'actionSuccess'],

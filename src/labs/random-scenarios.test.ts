@@ -88,6 +88,6 @@ it.each<[string, Record<string, [kind: string, params: Record<string, string>]>]
     params,
     at: [0, 0] as const,
   }));
-  const scenario = { version: 1 as const, title, seed: 1, pace: 1, nodes, links: [] };
+  const scenario = { version: 2 as const, title, seed: 1, pace: 1, nodes, links: [] };
   expect(run({ scenario, invariants: [], inputs: [] }, 1)).toBe(true);
 });

@@ -28,7 +28,7 @@ function system(
     title,
     usedBy,
     leadAction,
-    scenario: { version: 1, title, seed: 1, pace: 1, nodes, links: varying } as const,
+    scenario: { version: 2, title, seed: 1, pace: 1, nodes, links: varying } as const,
   };
 }
 

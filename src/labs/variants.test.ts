@@ -1,10 +1,8 @@
 /** What holds for the data of all variants. `drawing/widgets/variants.test.ts` checks their diagrams. */
 import { describe, expect, it } from 'vitest';
-import { describedLab } from '../compare/testing/compared';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/shared/narration-parts';
 import { conditionsOf, faultOf } from '../scenario/lab/variants';
-import { settingSpecOf } from '../scenario/text/input-label';
 import { inputsOf } from './testing/runs';
 import { linksOf, partsOf } from './testing/story';
 import { labsWithVariants, playVariant } from './testing/variants';
@@ -25,11 +23,6 @@ describe.each(labs)('the variants of $id', ({ lab, lesson, variants, story }) =>
   it('can be reached through Settings', () => {
     const targets = variants.flatMap((one) => Object.keys({ ...one.knobs, ...conditionsOf(one) }));
     expect(targets.filter((target) => lab.knobs.every((knob) => knob.target !== target))).toEqual([]);
-  });
-
-  it('offer no switch that exists only to keep released runs', () => {
-    const { naming } = describedLab(lab, lesson);
-    expect(lab.knobs.filter(({ target }) => 'isLegacy' in (settingSpecOf(naming, target) ?? {}))).toEqual([]);
   });
 
   it('have faults that begin at once', () => {

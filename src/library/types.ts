@@ -6,7 +6,7 @@ export type KnobValue = number | string | boolean;
 /** A system of your own: the content of a scenario file. `docs/reference/fields.md` has the range of each field. */
 export interface Scenario {
   $schema?: string;
-  /** 1 */
+  /** 2. A scenario of version 1 is converted. */
   version?: number;
   title?: string;
   seed?: number;
@@ -25,7 +25,7 @@ export interface Scenario {
   nodes: readonly ScenarioNode[];
   /** The lab whose invariants it has. */
   copyOf?: string;
-  /** Links without a latency get 20 ms from clients and 1 ms inside. By default true only without `links`. */
+  /** Links without a latency get 20 ms from clients and 1 ms inside. With false they get none. */
   defaultDelays?: boolean;
   /** Links that the nodes need and that are missing here are added. */
   links?: readonly ScenarioLink[];

@@ -144,7 +144,7 @@ describe('how messages are drawn', () => {
 
 /** A scenario with too many messages at once to draw them one by one. */
 const crowd: Scenario = {
-  version: 1,
+  version: 2,
   title: 'A crowd',
   seed: 1,
   pace: 1,

@@ -11,7 +11,7 @@ import { chainSpec, rigWithRun, type Rig } from './testing/rig';
 const ids = ['s1', 's2', 's3'];
 
 const cluster: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Cluster',
   seed: 5,
   pace: 1,
@@ -142,7 +142,7 @@ describe('operations', () => {
 
 describe('streams', () => {
   const bank: Scenario = {
-    version: 1,
+    version: 2,
     title: 'Bank',
     seed: 5,
     pace: 1,

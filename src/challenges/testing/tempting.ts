@@ -250,7 +250,7 @@ export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>
     ...ASKS_LATER,
     'one server that its retries overload': {
       clients: { params: { to: 'api' } },
-      api: { part: 'service', params: { calls: 'partner', retry: true, retryBaseMs: 40 } },
+      api: { part: 'service', params: { calls: 'partner', retry: true, retryBaseMs: 80 } },
     },
     'no second attempt': {
       clients: { params: { to: 'lb' } },
@@ -260,12 +260,12 @@ export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>
     'three attempts': {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
-      api: { part: 'service', count: 3, params: { calls: 'partner', retry: true, retryBaseMs: 10 } },
+      api: { part: 'service', count: 3, params: { calls: 'partner', retry: true, retryBaseMs: 20 } },
     },
     'three attempts with longer pauses': {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
-      api: { part: 'service', count: 4, params: { calls: 'partner', retry: true, retryBaseMs: 40 } },
+      api: { part: 'service', count: 4, params: { calls: 'partner', retry: true, retryBaseMs: 80 } },
     },
   },
   failover: {

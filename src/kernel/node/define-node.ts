@@ -174,8 +174,3 @@ export const ignore = (): void => undefined;
 export function failRequests(ctx: Pick<Context, 'reply'>, _state: unknown, message: Message): void {
   if (message.role !== 'note') ctx.reply(message, 'failed');
 }
-
-/** Also responds to one-way messages with a failure. Stored runs of some released kinds depend on that. */
-export function failEverything(ctx: Pick<Context, 'reply'>, _state: unknown, message: Message): void {
-  ctx.reply(message, 'failed');
-}

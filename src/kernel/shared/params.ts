@@ -76,8 +76,6 @@ export interface SwitchSpec extends CommonSpec {
   default: boolean;
   /** The consequence of a value other than the default. That value breaks a rule or is a well-known mistake. */
   breaks?: string;
-  /** It exists only so that released runs stay as they were. The page does not offer it. */
-  isLegacy?: true;
 }
 
 /** The type of a link drawn in the builder. It only guides the user: the first three all carry reads and writes. */

@@ -18,7 +18,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash db',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'API design',
     seed: 1,
     pace: 1,

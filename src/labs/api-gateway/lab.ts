@@ -23,7 +23,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash auth',
   scenario: withSpares('order-servers', ['orders-3', 'orders-4'], {
-    version: 1,
+    version: 2,
     title: 'API gateway',
     seed: 2,
     pace: 1,

@@ -11,7 +11,7 @@ export const lab: Lab = {
   firstBreak: 'slow writer 5',
   opening: { opened: [{ id: 'reader' }, { id: 'inner' }] },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Backpressure',
     seed: 7,
     pace: 1,

@@ -1,6 +1,6 @@
-import type { FixLesson, FormerLesson } from '../../scenario/lab/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { SLOW_WRITER } from './situations';
-import { credits, REJECT_AT_EDGE, variants } from './variants';
+import { credits, variants } from './variants';
 
 const unbounded = {
   'reader.policy': 'unbounded',
@@ -10,24 +10,8 @@ const unbounded = {
 };
 const opening = { ...unbounded, 'writer.memoryMb': 5, 'clients.arrivals': 'even' };
 
-/** The steps with clients that take no credits. */
-const rejecting: Omit<FormerLesson, 'opening'> = {
-  inputs: ['0s slow writer 10'],
-  cure: { knobs: REJECT_AT_EDGE },
-  price: {
-    figure: { says: 'items rejected', metric: 'clients.requests.rejected', stat: 'count', toSec: 9 },
-    words: {
-      during:
-        'Backpressure ends at the edge: a full {reader} rejects. Rejected: {#total.before without backpressure}, {#total with it}.',
-      outcome:
-        'Trade-off: a full {reader} rejects items, so they fail for {clients}. Rejected: {#total.before without backpressure}, {#total with it}.',
-    },
-  },
-};
-
 export const lesson: FixLesson = {
   opening,
-  formerly: [unbounded, opening].map((knobs) => ({ ...rejecting, opening: knobs })),
   variants,
   invitation: {
     is: 'Items pass through reader, parser and writer. Each has an unbounded queue.',

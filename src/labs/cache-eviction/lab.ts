@@ -58,7 +58,7 @@ export const lab: Lab = {
     keys: [...PAGES.slice(0, 6), 'skis', 'gloves', 'coats', 'sleds', 'boots', 'socks'],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Cache eviction',
     seed: 7,
     pace: 1,

@@ -15,7 +15,7 @@ export const lab: Lab = {
   opening: overview,
   names: { keys: GOODS, values: PRICES, words: { thing: 'price' } },
   scenario: withSpares('apps', ['app4', 'app5'], {
-    version: 1,
+    version: 2,
     title: 'Cache invalidation',
     seed: 7,
     pace: 1,
@@ -48,7 +48,6 @@ export const lab: Lab = {
         params: {
           next: 'db',
           tells: 'bus',
-          publishesByStrategy: true,
           onNews: 'invalidate',
           capacity: 60,
           ttlMs: 10_000,

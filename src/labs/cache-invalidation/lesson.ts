@@ -6,11 +6,6 @@ const WRITES = '0s..4s set clients.writeRatio 0.05';
 
 export const lesson: FixLesson = {
   opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 3 },
-  formerly: {
-    opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 2 },
-    inputs: ['0s set clients.writeRatio 0.05'],
-    price: { inputs: ['0s set clients.writeRatio 0.05', '0s cut bus->app2'] },
-  },
   variants,
   picture: { opening: diagram },
   invitation: {

@@ -26,7 +26,7 @@ export const lab: Lab = {
   opening: overview,
   names: { keys: GOODS, values: PRICES, words: { thing: 'price', writer: 'one of the sellers' } },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Cache patterns',
     seed: 7,
     pace: 1,

@@ -13,7 +13,6 @@ const crash = { inputs: ['0s..3s crash cache'], when: { gauge: 'cache.unsentWrit
 
 export const lesson: FixLesson = {
   opening,
-  formerly: { ...crash, opening: { ...opening, 'cache.ttlMs': 0 } },
   variants,
   picture: { opening: inlineCache },
   invitation: {

@@ -22,7 +22,7 @@ export const lab: Lab = {
   opening: overview,
   names: { keys: PAGES },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Cache stampede',
     seed: 7,
     pace: 1,

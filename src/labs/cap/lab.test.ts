@@ -8,8 +8,6 @@ import type { StoreScore } from '../../nodes/quorum/view';
 import type { Session } from '../../run/session';
 import { signalsIn } from '../../run/metrics/signals';
 import { runViewOf } from '../../run/metrics/view';
-import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/shared/narration-parts';
 import type { Lab } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -80,11 +78,6 @@ describe('the same clients', BUSY, () => {
     const [before, during, after] = signalsIn(runFor(lab, 16, { inputs: spikes }), { victims }, spans);
     expect(during.throughput / before.throughput).toBeGreaterThan(8);
     expect(after.throughput / before.throughput).toBeCloseTo(1, 0);
-  });
-
-  it('cancel most requests in the spike of released runs, which the narration tells', () => {
-    const session = runFor(lab, 9, { inputs: spikes, knobs: { 'clients.spikeAddsSessions': false } });
-    expect(textOf(narrate(session)?.parts ?? [])).toContain('Most requests are cancelled');
   });
 });
 

@@ -51,7 +51,6 @@ function nodesOf({ id, params }: (typeof STORES)[number], column: number): Scena
     params: {
       to,
       script,
-      spikeAddsSessions: true,
       sessions: 4,
       thinkTimeMs: 400,
       writeRatio: 0.4,
@@ -113,7 +112,7 @@ export const lab: Lab = {
     try: 'Isolate the north and see which store stays available, and where.',
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'CAP',
     seed: 7,
     pace: 1,

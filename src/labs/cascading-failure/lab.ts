@@ -11,7 +11,7 @@ export const lab: Lab = {
   },
   opening: shopDiagram(),
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Cascading failure',
     seed: 7,
     pace: 1,

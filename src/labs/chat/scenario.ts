@@ -102,7 +102,7 @@ function linked(from: string, to: readonly string[], latencyMs = 15): ScenarioLi
 }
 
 export const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Chat',
   seed: 1,
   pace: 1,

@@ -18,7 +18,7 @@ export const lab: Lab = {
     ],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Circuit breaker',
     seed: 7,
     pace: 1,

@@ -45,7 +45,7 @@ export const lab: Lab = {
     try: 'Cut the link between two replicas and see what that costs.',
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Consistency models',
     seed: 7,
     pace: 0.5,

@@ -25,7 +25,7 @@ export const lab: Lab = {
     view: { id: 'hash-ring', share: 0.4 },
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Consistent hashing',
     seed: 7,
     pace: 1,

@@ -8,11 +8,6 @@ const opening = { 'router.scheme': 'modulo', 'router.salted': true, 'nodes.ttlMs
 
 export const lesson: FixLesson = {
   opening,
-  formerly: [{ 'router.scheme': 'modulo' }, opening].map((knobs) => ({
-    opening: knobs,
-    inputs: JOIN,
-    price: { knobs: {} },
-  })),
   variants,
   picture: {
     opening: {

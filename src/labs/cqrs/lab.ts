@@ -51,7 +51,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash bus',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'CQRS',
     seed: 11,
     pace: 1,

@@ -69,7 +69,7 @@ export const lab: Lab = {
     try: 'Crash a shard and see which databases lose money.',
   },
   firstBreak: 'crash shard2',
-  scenario: { version: 1, title: 'Database choice', seed: 1, pace: 0.5, nodes, links },
+  scenario: { version: 2, title: 'Database choice', seed: 1, pace: 0.5, nodes, links },
   network: {
     spans: ['databases', ...SPECIALISED.map(({ id }) => id)].flatMap((id) => [
       ['app', id, 'zone'] as const,

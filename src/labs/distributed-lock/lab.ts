@@ -23,7 +23,6 @@ const clients = [0, 1, 2].map((row): ScenarioNode => ({
     workMs: 40,
     retryMs: 200,
     patienceMs: 10_000,
-    backsOff: true,
   },
 }));
 
@@ -53,7 +52,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash l1',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Distributed lock',
     seed: 6,
     pace: 1,

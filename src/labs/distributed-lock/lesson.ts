@@ -6,7 +6,6 @@ const opening = { 'storage.ignoresTokens': true };
 
 export const lesson: FixLesson = {
   opening,
-  formerly: { opening, inputs: [PAUSE] },
   variants,
   invitation: {
     is: 'Three clients add €10 to one balance. A lock lets one work at a time, for at most 2 s.',

@@ -16,7 +16,7 @@ export const lab: Lab = {
     try: 'Crash service-1, then heal it, and see how it gets its accounts back.',
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Event sourcing',
     seed: 7,
     pace: 1,

@@ -21,7 +21,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash m7',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Gossip',
     seed: 1,
     pace: 1,

@@ -8,7 +8,7 @@ export const lab: Lab = {
   },
   firstBreak: 'slow db 5',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'GraphQL N+1',
     seed: 1,
     pace: 1,

@@ -42,7 +42,7 @@ export const lab: Lab = {
     ],
   },
   scenario: withSpares('servers', ['s5', 's6'], {
-    version: 1,
+    version: 2,
     title: 'Health checks',
     seed: 7,
     pace: 1,

@@ -196,7 +196,7 @@ export const figures: readonly StoryFigure[] = [
       'apps.thinkShape': 'exponential',
       'apps.doubleRatio': 0.2,
       'apps.backoff': 'fullJitter',
-      'apps.baseMs': 100,
+      'apps.baseMs': 200,
       'apps.capMs': 200,
     },
     inputs: ['0s loss app1<->pay1 15%', '800ms..950ms crash pay1', '1900ms..2050ms crash pay1'],

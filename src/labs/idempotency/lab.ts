@@ -22,7 +22,7 @@ export const lab: Lab = {
     opened: [{ id: 'clients', wide: 0.72, apart: 250 }, { id: 'payments' }, { id: 'ledger' }],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Idempotency',
     seed: 7,
     pace: 1,

@@ -50,7 +50,7 @@ export const lab: Lab = {
   firstBreak: 'crash s1',
   firstBreakRole: 'leader',
   scenario: withSpares('workers', ['w4', 'w5'], {
-    version: 1,
+    version: 2,
     title: 'Job scheduler',
     seed: 1,
     pace: 1,
@@ -71,7 +71,7 @@ export const lab: Lab = {
         },
       },
       ...workers,
-      { id: 'results', kind: 'result-storage', at: [570, 700], params: { readsAllJobs: true } },
+      { id: 'results', kind: 'result-storage', at: [570, 700] },
       {
         id: 'users',
         kind: 'traffic-source',

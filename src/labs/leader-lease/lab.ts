@@ -18,7 +18,7 @@ export const lab: Lab = {
     try: 'Crash the leader and see how long nobody writes.',
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Leader lease',
     seed: 8,
     pace: 1,

@@ -102,4 +102,4 @@ const links = [
   ...linked(['store'], ['display'], 40),
 ];
 
-export const scenario: Scenario = { version: 1, title: 'Live voting', seed: 1, pace: 1, nodes, links };
+export const scenario: Scenario = { version: 2, title: 'Live voting', seed: 1, pace: 1, nodes, links };

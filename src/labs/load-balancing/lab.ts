@@ -52,7 +52,7 @@ export const lab: Lab = {
     ],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Load balancing',
     seed: 7,
     pace: 1,

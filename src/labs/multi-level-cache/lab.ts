@@ -66,7 +66,7 @@ export const lab: Lab = {
     },
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Multi-level cache',
     seed: 7,
     pace: 1,

@@ -50,7 +50,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash east',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Multi-region',
     seed: 1,
     pace: 1,

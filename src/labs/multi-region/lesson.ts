@@ -6,24 +6,6 @@ const CRASH = ['0s crash east'];
 
 export const lesson: FixLesson = {
   opening: FAST_DNS,
-  formerly: {
-    opening: {},
-    inputs: CRASH,
-    cure: {
-      button: 'Go active-active, fail over fast',
-      knobs: { ...activeActive.knobs, ...FAST_DNS },
-      setting: 'fast failover',
-      words: {
-        breaks: 'primary-has-acknowledged-writes',
-        before: 'with slow failover',
-        now: 'with fast failover',
-        during:
-          'Now {dns} checks often and {west} is active. Failed: {#total.before with slow failover}, {#total with fast failover}.',
-        outcome:
-          '{west} takes over sooner; the crash itself lost {#lost acked write|acked writes}. Failed: {#total.before with slow failover}, {#total with fast failover}.',
-      },
-    },
-  },
   variants,
   diagrams,
   invitation: {

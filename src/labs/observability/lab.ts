@@ -39,7 +39,7 @@ export const lab: Lab = {
   },
   firstBreak: 'slow pay 10',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Observability',
     seed: 7,
     pace: 1,
@@ -51,7 +51,7 @@ export const lab: Lab = {
         params: { to: 'front', ratePerSec: 10, writeRatio: 0.25, timeoutMs: 3000 },
       },
       ...services,
-      { id: 'collector', kind: 'collector', at: [1280, 620], params: { acceptsLogs: true } },
+      { id: 'collector', kind: 'collector', at: [1280, 620] },
       {
         id: 'metrics',
         kind: 'metrics-store',

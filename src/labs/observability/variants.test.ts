@@ -26,11 +26,10 @@ it('front counts the errors whose trace a dead collector could not keep', () => 
   expect([up, down].map((run) => run.widgets('front', 'vessel')[0].level)).toEqual([0, errors]);
 });
 
-it('a log line stands in for the trace of an error only where the collector accepts it', () => {
-  const [accepted, refused] = [true, false].map((accepts) => {
-    const knobs = { ...structuredLogs.knobs, 'collector.acceptsLogs': accepts };
-    return runViewOf(runFor(lab, 10, { knobs, inputs: FAULT }));
-  });
+it('a log line stands in for the trace of an error', () => {
+  const [accepted, refused] = [true, false].map((logs) =>
+    runViewOf(runFor(lab, 10, { knobs: { ...structuredLogs.knobs, 'services.logs': logs }, inputs: FAULT })),
+  );
   expect([accepted, refused].map((run) => run.held('errors-are-kept'))).toEqual([true, false]);
   expect(accepted.count('front.untracedErrors')).toBeGreaterThan(0);
   expect(accepted.count('front.unrecordedErrors')).toBe(0);

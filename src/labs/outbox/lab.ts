@@ -11,7 +11,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash relay',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Outbox and inbox',
     seed: 7,
     pace: 1,

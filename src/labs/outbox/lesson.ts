@@ -6,8 +6,7 @@ const opening = { 'orders.events': 'after', 'orders.attempts': 1, 'clients.rateP
 const crash = { inputs: ['0s..2s crash broker'] };
 
 export const lesson: FixLesson = {
-  opening: { ...opening, 'relay.onlyWithOutbox': true },
-  formerly: { ...crash, opening },
+  opening,
   picture: { opening: withoutOutbox },
   variants,
   invitation: {

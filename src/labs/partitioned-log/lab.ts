@@ -68,7 +68,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash c2',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Partitioned log',
     seed: 7,
     pace: 1,

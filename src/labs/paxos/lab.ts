@@ -31,7 +31,7 @@ export const lab: Lab = {
   firstBreakRole: 'leader',
   firstBreakWhen: { gauge: 's4.openSlots', above: 0 },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Paxos',
     seed: 1,
     pace: 0.2,

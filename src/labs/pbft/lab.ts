@@ -11,7 +11,7 @@ export const lab: Lab = {
   },
   firstBreak: 'do r1 lie',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'PBFT',
     seed: 1,
     pace: 0.25,

@@ -23,7 +23,7 @@ export const lab: Lab = {
     try: 'Crash screen and see what becomes of its messages.',
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Publish and subscribe',
     seed: 7,
     pace: 1,

@@ -116,7 +116,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash s3',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Quorum store',
     seed: 7,
     pace: 0.5,

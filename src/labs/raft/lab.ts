@@ -130,7 +130,7 @@ export const lab: Lab = {
   firstBreak: 'crash s5',
   firstBreakRole: 'leader',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Raft',
     seed: 7,
     pace: 0.2,

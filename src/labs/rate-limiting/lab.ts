@@ -33,7 +33,7 @@ export const lab: Lab = {
     opened: [{ id: 'store' }, { id: 'api', shows: ['load'], high: 1.25 }],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Rate limiting',
     seed: 7,
     pace: 1,

@@ -122,7 +122,7 @@ export const lab: Lab = {
     try: 'Crash db1 and see whether a write is lost that it had acknowledged.',
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Replication',
     seed: 7,
     pace: 1,

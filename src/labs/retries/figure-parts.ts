@@ -18,7 +18,7 @@ export const system: StoryFigure['system'] = {
         retry: true,
         retryAttempts: 3,
         retryBackoff: 'immediate',
-        retryBaseMs: 500,
+        retryBaseMs: 1000,
         retryCapMs: 30_000,
         retryBudgetTokens: 3,
       },

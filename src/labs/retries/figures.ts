@@ -78,7 +78,7 @@ export const figures: readonly StoryFigure[] = [
         { label: 'Not at all', shows: [exactly(ARRIVED, 4), { ...exactly(FAILED, 1), atSec: 34.5 }] },
         {
           label: '1 s each time',
-          knobs: { 'clients.retryBackoff': 'fixed', 'clients.retryBaseMs': 1000 },
+          knobs: { 'clients.retryBackoff': 'fixed' },
           shows: [exactly(ARRIVED, 4), exactly(FAILED, 1)],
         },
         {
@@ -211,7 +211,7 @@ export const figures: readonly StoryFigure[] = [
       initial: 1,
       options: [1, 2, 4].map((sec) => ({
         label: `${sec} s`,
-        knobs: { 'clients.retryBaseMs': 500 * sec },
+        knobs: { 'clients.retryBaseMs': 1000 * sec },
         shows: [
           neverRecovers,
           { metric: ARRIVED, stat: 'rate', fromSec: 30, atSec: 60, atLeast: 8.5, atMost: 9.5 },

@@ -8,7 +8,7 @@ export const lab: Lab = {
   },
   opening: { cards: ['clients', 'api'], opened: [{ id: 'clients', wide: 1.15, apart: 190 }, { id: 'api' }] },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Retries',
     seed: 7,
     pace: 1,
@@ -41,7 +41,7 @@ export const lab: Lab = {
         id: 'updaters',
         kind: 'updaters',
         at: [0, 290],
-        params: { to: 'store', updaters: 8, everySec: 2.5, baseMs: 5, capMs: 2000 },
+        params: { to: 'store', updaters: 8, everySec: 2.5, baseMs: 10, capMs: 2000 },
       },
       {
         id: 'store',
@@ -115,7 +115,7 @@ export const lab: Lab = {
       knobs: {
         'clients.retryAttempts': 3,
         'clients.retryBackoff': 'fullJitter',
-        'clients.retryBaseMs': 25,
+        'clients.retryBaseMs': 50,
         'clients.retryCapMs': 20_000,
         'clients.retryBudget': true,
         'clients.retryBudgetRule': 'requests',

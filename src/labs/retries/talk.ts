@@ -96,7 +96,7 @@ export const guide: Guide = {
           'clients.retryBackoff': 'fullJitter',
           'clients.retryBudget': false,
           'api.queueCapacity': 10000,
-          'clients.retryBaseMs': 1000,
+          'clients.retryBaseMs': 2000,
         },
         inputs: ['10s..15s slow api 1000'],
       },

@@ -17,7 +17,7 @@ const RETRYING: KnobConditions = { 'clients.retry': true, 'clients.retryAttempts
 const NO_BUDGET: KnobConditions = { ...RETRYING, 'clients.retryBudget': false };
 const WITH_BUDGET: KnobConditions = { ...RETRYING, 'clients.retryBudget': true };
 const JITTERED = ['fullJitter', 'equalJitter', 'decorrelatedJitter'];
-const FULL_JITTER = { 'clients.retryBackoff': 'fullJitter', 'clients.retryBaseMs': 250 };
+const FULL_JITTER = { 'clients.retryBackoff': 'fullJitter', 'clients.retryBaseMs': 500 };
 
 const WITH_WAITS: Opening = {
   cards: ['clients', 'api'],
@@ -77,7 +77,7 @@ export const variants: Variants = {
       summary: 'A client waits before each retry, and the wait doubles with every attempt, up to a cap.',
       brief: 'Doubles the wait each time.',
       chooseWhen: { says: 'there are few clients', source: BACKOFF },
-      knobs: { 'clients.retryBackoff': 'exponential', 'clients.retryBaseMs': 250 },
+      knobs: { 'clients.retryBackoff': 'exponential', 'clients.retryBaseMs': 500 },
       when: { ...NO_BUDGET, 'clients.retryBackoff': 'exponential' },
       diagram: WITH_WAITS,
       fault: SHORT_OUTAGE,

@@ -29,7 +29,7 @@ export const lab: Lab = {
   firstBreak: 'crash orchestrator',
   firstBreakWhen: { gauge: 'orchestrator.underway', above: 2 },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Saga',
     seed: 7,
     pace: 1,

@@ -31,7 +31,7 @@ export const lab: Lab = {
     ],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Scaling',
     seed: 7,
     pace: 1,

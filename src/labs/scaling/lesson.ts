@@ -12,8 +12,7 @@ const ONE_SYSTEM = { 'clients.mirrors': false, ...STICKY_SESSIONS };
 
 export const lesson: FixLesson = {
   // The autoscaler and the job are not in the diagram, so they send nothing until they are used.
-  opening: { ...ONE_SYSTEM, 'autoscaler.measuresWhenOff': false, 'job.pollsWhenIdle': false },
-  formerly: [STICKY_SESSIONS, ONE_SYSTEM].map((opening) => ({ opening, inputs: ['0s join s5'] })),
+  opening: ONE_SYSTEM,
   variants,
   diagrams,
   invitation: {

@@ -31,7 +31,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash s2',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Service discovery',
     seed: 2932,
     pace: 1,

@@ -3,7 +3,6 @@ import { SERVER_SIDE, serverSideDiagram, shortLeases, variants } from './variant
 
 export const lesson: FixLesson = {
   opening: { 'registry.leaseMs': 12_000, ...SERVER_SIDE },
-  formerly: { opening: { 'registry.leaseMs': 12_000 }, inputs: ['0s crash s2'], picture: {} },
   variants,
   picture: { opening: serverSideDiagram },
   invitation: {

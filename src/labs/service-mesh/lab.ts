@@ -46,7 +46,7 @@ export const lab: Lab = {
     ],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Service mesh',
     seed: 1,
     pace: 1,
@@ -66,7 +66,7 @@ export const lab: Lab = {
           canary: 'canary',
           canaryRatio: 0.1,
           retryAttempts: 3,
-          retryBaseMs: 10,
+          retryBaseMs: 20,
           retryBudgetRatio: 0.2,
           retryBudgetTokens: 1,
         },

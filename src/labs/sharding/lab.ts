@@ -32,7 +32,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash s1',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Sharding',
     seed: 7,
     pace: 1,
@@ -50,7 +50,7 @@ export const lab: Lab = {
         id: 'planner',
         kind: 'shard-planner',
         at: [340, 672],
-        params: { shards: 'shards', keys: KEYS, lookupTimeMs: 2, rebalances: true, salted: true },
+        params: { shards: 'shards', keys: KEYS, lookupTimeMs: 2, rebalances: true },
       },
       ...shards,
     ],

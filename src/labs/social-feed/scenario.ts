@@ -109,7 +109,7 @@ function linked(from: string, ...to: string[]): ScenarioLink[] {
 }
 
 export const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Social feed',
   seed: 1,
   pace: 1,

@@ -38,7 +38,7 @@ export const lab: Lab = {
     ],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Sync or async',
     seed: 7,
     pace: 1,

@@ -54,7 +54,7 @@ export const lab: Lab = {
     ],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Tail latency',
     seed: 7,
     pace: 1,

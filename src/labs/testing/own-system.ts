@@ -21,7 +21,7 @@ export function team(name: string, size: number, kind: string, params: KnobValue
 }
 
 export function systemOf(...nodes: (ScenarioNode | ScenarioNode[])[]): Scenario {
-  return { version: 1, title: 'Own system', seed: 7, pace: 1, nodes: nodes.flat(), links: [] };
+  return { version: 2, title: 'Own system', seed: 7, pace: 1, nodes: nodes.flat(), links: [] };
 }
 
 export function runSystem(

@@ -58,7 +58,7 @@ function drawn(dice: Dice): Scenario {
     return members.map((node) => ({ ...node, params }));
   });
   const links = dice.oneIn(2) ? [] : linksAmong(dice, nodes);
-  return { version: 1, title: 'Random', seed: dice.below(1000), pace: 1, nodes, links };
+  return { version: 2, title: 'Random', seed: dice.below(1000), pace: 1, nodes, links };
 }
 
 function linksAmong(dice: Dice, nodes: readonly ScenarioNode[]): ScenarioLink[] {

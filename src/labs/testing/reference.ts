@@ -63,7 +63,6 @@ function meaningOf(spec: ParamSpec): string {
     spec.type === 'number' && spec.atMost && `At most ${code(spec.atMost.param)}.`,
     when.length > 0 && `Used when ${when.join(' and ')}.`,
     spec.restarts && 'Set at the start only.',
-    'isLegacy' in spec && 'It exists only to keep released runs, and the page does not offer it.',
   ]
     .filter(Boolean)
     .join(' ');

@@ -27,7 +27,7 @@ export const lab: Lab = {
   firstBreak: 'crash coordinator',
   firstBreakWhen: { gauge: 'coordinator.undecided', above: 0 },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Two-phase commit',
     seed: 7,
     pace: 1,

@@ -6,11 +6,7 @@ import { threePhase, variants } from './variants';
 const opening = { 'coordinator.backAfterSec': 30, 'trips.keyOrder': 'loop' };
 
 export const lesson: FixLesson = {
-  opening: { ...opening, 'participants.searchesLog': true },
-  formerly: [
-    { opening: { 'coordinator.backAfterSec': 30 }, inputs: ['0s set coordinator.crashAt afterRecord'] },
-    { opening, inputs: [CRASH_IN_VOTE] },
-  ],
+  opening,
   variants,
   invitation: {
     is: 'Flight, hotel and car vote, and the coordinator decides.',

@@ -24,7 +24,7 @@ function scenarioOf(participants: number, asked: string): Scenario {
   const pairs = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
   const instant = { logTimeMs: 0, backAfterSec: 3600 };
   return {
-    version: 1,
+    version: 2,
     title: 'One transaction',
     seed: 1,
     pace: 1,

@@ -24,14 +24,7 @@ it('two phases stay atomic in a partition that outlasts what a participant keeps
   const { situations } = comparisonOf(lab, lesson, { numbers: { partition: 200_000 } });
   const fault = situations.find(({ id }) => id === 'partition');
   const figure = { metric: '*.splitDecisions', stat: 'count', toSec: 210 } as const;
-  const splitsWith = (searchesLog: boolean): number =>
-    playVariant(lab, lesson, 'two-phase', {
-      fault,
-      figure,
-      knobs: { 'participants.searchesLog': searchesLog },
-    }).value;
-  expect(splitsWith(false)).toBeGreaterThan(0);
-  expect(splitsWith(true)).toBe(0);
+  expect(playVariant(lab, lesson, 'two-phase', { fault, figure }).value).toBe(0);
 });
 
 it('says only of two phases that participants must wait for the coordinator', () => {

@@ -28,7 +28,7 @@ export const lab: Lab = {
   },
   firstBreak: 'do attacker injection',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Web attacks',
     seed: 1,
     pace: 1,

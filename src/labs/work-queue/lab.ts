@@ -27,7 +27,7 @@ export const lab: Lab = {
     ],
   },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Work queue',
     seed: 7,
     pace: 1,

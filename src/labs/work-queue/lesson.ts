@@ -6,7 +6,6 @@ const crash = { inputs: ['0s crash c1'], when: { gauge: 'c1.busyWorkers', above:
 
 export const lesson: FixLesson = {
   opening,
-  formerly: { ...crash, opening, cure: { knobs: { 'queue.delivery': 'atLeastOnce' } } },
   variants,
   picture: { opening: diagramWith('messages') },
   invitation: {

@@ -58,7 +58,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash s5',
   firstBreakRole: 'leader',
-  scenario: { version: 1, title: 'Zab', seed: 1, pace: 0.25, nodes, links: cluster.links },
+  scenario: { version: 2, title: 'Zab', seed: 1, pace: 0.25, nodes, links: cluster.links },
   knobs,
   mainKnobs: [
     'servers.present',

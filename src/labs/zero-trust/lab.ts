@@ -10,7 +10,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash policy',
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Zero trust',
     seed: 2,
     pace: 1,
@@ -19,7 +19,7 @@ export const lab: Lab = {
         id: 'ann',
         kind: 'token-client',
         at: [0, 100],
-        params: { to: 'gateway', site: 'office', ratePerSec: 10, worksDuringTheft: true },
+        params: { to: 'gateway', site: 'office', ratePerSec: 10 },
       },
       {
         id: 'staff',

@@ -1,10 +1,9 @@
 import type { FixLesson } from '../../scenario/lab/lesson';
 import { THEFT } from './situations';
-import { LONG_LIVED, opening, shortLived, tokenDiagram, variants } from './variants';
+import { opening, shortLived, tokenDiagram, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening,
-  formerly: { opening: LONG_LIVED, inputs: [THEFT] },
   variants,
   picture: { opening: tokenDiagram },
   invitation: {

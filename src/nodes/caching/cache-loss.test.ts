@@ -49,7 +49,7 @@ function scenarioOf(perSec: number, { clients, app, db }: Defence): Scenario {
     queueCapacity: 1_000_000,
   };
   return {
-    version: 1,
+    version: 2,
     title: '',
     seed: 7,
     pace: 1,

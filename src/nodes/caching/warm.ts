@@ -7,12 +7,12 @@ import type { CacheKey } from '../../patterns/cache/index';
 import { evenly } from '../toolkit/evenly';
 
 type Warming = Pick<Context, 'nowUs'> & {
-  readonly params: { startsWarm: boolean; warmsAll: boolean; capacity: number };
+  readonly params: { startsWarm: boolean; capacity: number };
 };
 
-/** The most keys that a warm cache holds without `warmsAll`. */
+/** The largest cache that stores all its warm keys at the start. */
 export const MOST_LISTED_KEYS = 20_000;
-/** The entries that a larger cache stores at the start with `warmsAll`. */
+/** The entries that a larger cache stores at the start. */
 const HOT_KEYS = 1_000;
 
 /** Of so many keys in a row, the cache has the one at this place. */
@@ -35,8 +35,8 @@ export function warmKeys(
   share: Share = { place: 0, of: 1 },
 ): { listed: WarmKey[]; untouched: Untouched | null } {
   const count = params.startsWarm && nowUs === 0 ? params.capacity : 0;
-  const hasRest = params.warmsAll && count > MOST_LISTED_KEYS;
-  const length = hasRest ? HOT_KEYS : Math.min(count, MOST_LISTED_KEYS);
+  const hasRest = count > MOST_LISTED_KEYS;
+  const length = hasRest ? HOT_KEYS : count;
   return {
     listed: Array.from({ length }, (_, rank) => warmKeyAt(rank, share, ttlUs)).reverse(),
     untouched: hasRest ? { ...share, end: count, taken: new Set(), ttlUs } : null,

@@ -78,7 +78,7 @@ type LeaseValues = {
 /** The lease terms that follow from a node's parameters. */
 export function termsOf(
   { locks, ttlMs, trustMs, renews, renewMs, retryMs }: LeaseValues,
-  ways: Pick<LeaseTerms, 'minds' | 'freesBlindly' | 'backsOff' | 'retryJitter'>,
+  ways: Pick<LeaseTerms, 'minds' | 'freesBlindly' | 'retryJitter'>,
 ): LeaseTerms {
   return { locks, ttlMs, trustMs, renewMs: renews ? renewMs : 0, retryMs, ...ways };
 }

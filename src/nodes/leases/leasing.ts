@@ -64,8 +64,6 @@ export type LeaseTerms = {
   minds: boolean;
   /** A deliberate mistake: the node releases the lock whoever holds it. */
   freesBlindly: boolean;
-  /** [LE15] How the node ends an attempt that some servers may have granted: as Redlock does. */
-  backsOff?: boolean;
 };
 
 type Owner = Pick<
@@ -182,11 +180,11 @@ export function onLeaseOutcome(ctx: Owner, leasing: Leasing, terms: LeaseTerms, 
   return verdict;
 }
 
-/** Some servers may have granted the lock. It is released, so that other nodes need not wait until it expires. */
+/** [LE15] Some servers may have granted the lock. It is released, so that other nodes need not wait until it expires. */
 function retry(ctx: Owner, leasing: Leasing, terms: LeaseTerms, round: LockRequest): void {
-  const backsOff = terms.backsOff === true && round.refused < round.servers;
-  if (backsOff || round.agreed + round.silent > 0) free(ctx, leasing, terms);
-  askAfter(ctx, leasing, jittered(ctx, terms), backsOff ? ctx.clockUs() : round.sentAtUs);
+  const mayBeGranted = round.refused < round.servers;
+  if (mayBeGranted) free(ctx, leasing, terms);
+  askAfter(ctx, leasing, jittered(ctx, terms), mayBeGranted ? ctx.clockUs() : round.sentAtUs);
 }
 
 function jittered(ctx: Owner, { retryMs, retryJitter }: LeaseTerms): number {

@@ -43,7 +43,7 @@ function scenarioOf(trial: Trial): Scenario {
     queueCapacity: 1_000_000,
   };
   return {
-    version: 1,
+    version: 2,
     title: '',
     seed: trial.seed ?? 7,
     pace: 1,
@@ -167,7 +167,7 @@ describe('GT M-1: what ends it, 280 a second', PATIENT, () => {
   });
 
   it('a wait of up to 10 s before the retry: still never', () => {
-    const late = { retryBackoff: 'fullJitter', retryBaseMs: 5000, retryCapMs: 10_000 };
+    const late = { retryBackoff: 'fullJitter', retryBaseMs: 10_000, retryCapMs: 10_000 };
     expectNever(run({ perSec: 280, clients: late, untilSec: 200 }));
   });
 

@@ -16,7 +16,7 @@ function chain(clients: Params, services: readonly Params[], seed = 7): Scenario
   const ids = services.map((_, i) => `s${i + 1}`);
   const free = { workers: 1000, serviceTimeMs: 0, serviceShape: 'constant', queueCapacity: 0 };
   return {
-    version: 1,
+    version: 2,
     title: '',
     seed,
     pace: 1,
@@ -165,7 +165,7 @@ describe('combinations', () => {
       'In clients: Client timeout (3000 ms) must be at most Deadline (2000 ms): one attempt could take longer than the whole call.',
     );
     expect(() => buildModel(builtIn, scenario({ retry: true, retryBaseMs: 500, retryCapMs: 400 }))).toThrow(
-      'In clients: Max delay (400 ms) must be at least Backoff unit (500 ms): every delay would be cut ' +
+      'In clients: Max delay (400 ms) must be at least Base delay (500 ms): every delay would be cut ' +
         'to the longest one.',
     );
     // Policies that are off or unused cause no refusal.

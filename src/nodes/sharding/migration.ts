@@ -19,8 +19,8 @@ export function plannedArcs({ node, world }: Watched, map: ShardMap): ShardMap['
   const disk = planner && diskOf(planner, SHARD_PLANNER);
   if (map.scheme !== 'consistent' || !disk || disk.shards.length === 0) return [];
   if (!disk.move && disk.map.version === map.version) return [];
-  const salt = planner.params.salted ? world.seed : undefined;
-  const wanted = firstMap({ ...map, virtualNodes: Number(planner.params.virtualNodes), salt }, disk.shards);
+  const virtualNodes = Number(planner.params.virtualNodes);
+  const wanted = firstMap({ ...map, virtualNodes, salt: world.seed }, disk.shards);
   const targets = transfersTo(map, wanted).map(({ to }) => to);
   return wanted.ranges.filter(({ owner }) => targets.includes(owner));
 }

@@ -63,7 +63,7 @@ export function scenarioOf(system: System): Scenario {
     discipline: system.discipline ?? 'fifo',
   };
   return {
-    version: 1,
+    version: 2,
     title: 'A queue',
     seed: system.seed ?? 1,
     pace: 1,
@@ -80,7 +80,7 @@ function scaledOf({ seed = 1, speed = 1, servers = 1, strategy }: System, source
   const params: ParamValues = { serviceTimeMs: UNIT_MS, speed, queueCapacity: UNBOUNDED };
   const node = (id: string, kind: string, more: object) => ({ id, kind, at: [0, 0] as const, ...more });
   const clients = node('clients', 'traffic-source', { params: source });
-  const scenario = { version: 1, title: 'Scaled', seed, pace: 1 } as const;
+  const scenario = { version: 2, title: 'Scaled', seed, pace: 1 } as const;
   if (servers === 1) {
     const nodes = [clients, node('server', 'session-server', { params })];
     return { ...scenario, nodes, links: [{ between: ['clients', 'server'] }] };

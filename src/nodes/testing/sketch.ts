@@ -21,7 +21,7 @@ export function sketch(parts: Record<string, Part>): Scenario {
           return { id: name + String(i + 1), kind, params, group: name, present: i < present, at: [0, 0] };
         }),
   );
-  return { version: 1, title: 'Sketch', seed: 1, pace: 1, nodes, links: [] };
+  return { version: 2, title: 'Sketch', seed: 1, pace: 1, nodes, links: [] };
 }
 
 export interface Ran extends RunView {

@@ -70,17 +70,16 @@ export const keysParam = int({
 type SessionContext = Pick<Context, 'id' | 'nowUs' | 'trafficFactor' | 'sample' | 'setTimer'> & {
   readonly params: ParamsOf<typeof sessionParams> & {
     readonly script?: number;
-    readonly spikeAddsSessions?: boolean;
   };
 };
 
 /** The part of the traffic factor that makes each session faster or slower. The rest adds sessions. */
-export function paceOf({ params, trafficFactor }: SessionContext): number {
-  return params.spikeAddsSessions ? Math.min(1, trafficFactor) : trafficFactor;
+export function paceOf({ trafficFactor }: SessionContext): number {
+  return Math.min(1, trafficFactor);
 }
 
 function wantedSessions({ params, trafficFactor }: SessionContext): number {
-  const factor = params.spikeAddsSessions ? Math.max(1, trafficFactor) : 1;
+  const factor = Math.max(1, trafficFactor);
   return Math.min(sessionParams.sessions.max, Math.round(params.sessions * factor));
 }
 

@@ -55,7 +55,7 @@ export function acknowledgeUpTo(
 }
 
 /** The most entries per message, unless the caller allows more. */
-export const SHIPMENT_ENTRIES = 200;
+const SHIPMENT_ENTRIES = 200;
 
 /** The next shipment to a replica. Without entries it is a heartbeat. Its entries count as sent. */
 export function shipTo(

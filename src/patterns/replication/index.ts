@@ -4,7 +4,6 @@ export {
   acknowledgeUpTo,
   createProgress,
   lookAt,
-  SHIPMENT_ENTRIES,
   shipTo,
   type Progress,
   type WaitsFor,

@@ -35,12 +35,12 @@ describe('backoff', () => {
   it('[RT1] without jitter: nothing, the base, or its doubles up to the cap', () => {
     expect(waits('immediate', 0.5, 3)).toEqual([0, 0, 0]);
     expect(waits('fixed', 0.5, 3)).toEqual([5, 5, 5]);
-    expect(waits('exponential', 0.5, 10)).toEqual([10, 20, 40, 80, 160, 320, 640, 1280, 2000, 2000]);
+    expect(waits('exponential', 0.5, 10)).toEqual([5, 10, 20, 40, 80, 160, 320, 640, 1280, 2000]);
   });
 
   it.each<[Backoff, number[], number[]]>([
-    ['fullJitter', [0, 0, 0, 0], [5, 10, 20, 40]],
-    ['equalJitter', [5, 10, 20, 40], [7.5, 15, 30, 60]],
+    ['fullJitter', [0, 0, 0, 0], [2.5, 5, 10, 20]],
+    ['equalJitter', [2.5, 5, 10, 20], [3.75, 7.5, 15, 30]],
     // From 5 ms to 15 ms, then to three times the last wait.
     ['decorrelatedJitter', [5, 5, 5, 5], [10, 17.5, 28.75, 45.625]],
   ])('[RT1] %s: with no chance and with half of it', (backoff, least, half) => {

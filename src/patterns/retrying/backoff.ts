@@ -9,7 +9,7 @@ export type Backoff =
 
 export type BackoffSettings = {
   backoff: Backoff;
-  /** The unit of the waits, in microseconds. The first exponential wait is twice as long. */
+  /** The first wait before jitter, in microseconds. */
   baseUs: number;
   /** Longest wait. */
   capUs: number;
@@ -40,8 +40,8 @@ export function backoffUs(
     return Math.round(Math.min(capUs, baseUs + jitterUs));
   }
 
-  // Exponential: twice the base at first, then doubling up to the cap.
-  const waitUs = Math.min(capUs, baseUs * twoToThe(attempt));
+  // Exponential: the base at first, then doubling up to the cap.
+  const waitUs = Math.min(capUs, baseUs * twoToThe(attempt - 1));
   if (backoff === 'exponential') return Math.round(waitUs);
   if (backoff === 'fullJitter') return Math.round(random() * waitUs);
   // Equal jitter: half of the wait is fixed, and half is random.

@@ -13,7 +13,7 @@ export const balancing: Scenario = lab.scenario;
 
 /** Clients, a service with a circuit breaker, and the service it depends on. */
 export const chain: Scenario = {
-  version: 1,
+  version: 2,
   title: 'A chain',
   seed: 3,
   pace: 1,
@@ -40,7 +40,7 @@ export const chain: Scenario = {
 
 /** A closed loop without other activity, so that there are long periods without events. */
 export const quiet: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Quiet',
   seed: 5,
   pace: 1,

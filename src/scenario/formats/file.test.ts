@@ -8,7 +8,7 @@ import { smallMoment } from '../testing/moments';
 import type { Scenario } from '../system/types';
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Zwei Knöten',
   seed: 1,
   pace: 1,

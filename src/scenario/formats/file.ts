@@ -128,7 +128,7 @@ function contentOf({ content, whereabouts }: JsonFile): Checked<FileContent> {
     const recording = readRecording(content, whereabouts);
     return recording.ok ? { ok: true, value: { scenario: null, moment: recording.value } } : recording;
   }
-  const checked = checkScenario(content, undefined, whereabouts);
+  const checked = checkScenario(content, whereabouts);
   return checked.ok ? { ok: true, value: { scenario: checked.value, moment: null } } : checked;
 }
 

@@ -5,7 +5,7 @@ import type { Lab } from './types';
 import type { Scenario } from '../system/types';
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Two nodes',
   seed: 1,
   pace: 1,

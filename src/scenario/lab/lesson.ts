@@ -142,8 +142,6 @@ interface Opened {
 export interface FixLesson extends Opened {
   /** Step 1: injects the fault, and compares the run with a baseline without it. */
   break: Pressed & Trouble;
-  /** What earlier releases had, so that links shared from them keep their narration. */
-  formerly?: FormerLesson | readonly FormerLesson[];
   /** The damage that the fault does. `atLeast` is the smallest value that counts as a failure; default 3. */
   impact: Figure & { atLeast?: number };
   /**
@@ -179,13 +177,6 @@ export interface FixLesson extends Opened {
     /** Overrides for the chart, which by default draws `figure`. */
     chart?: Partial<Counted>;
   };
-}
-
-/** The knobs, inputs and diagram of an earlier release, and what differed in its later steps. */
-export interface FormerLesson extends Trouble, Pick<Opened, 'picture'> {
-  opening: KnobValues;
-  cure?: Partial<FixLesson['cure']>;
-  price?: Partial<FixLesson['price']>;
 }
 
 interface ProtocolLessonStep extends Pressed, Trouble {
@@ -255,19 +246,6 @@ export function stepGridOf(lab: Lab, lesson: Lesson, pressUs: number, untilUs: n
   const sec = Math.min(words?.atSec ?? Infinity, now.figure.toSec ?? WATCHED_SEC * lab.scenario.pace);
   const { windowUs } = sec <= SHORT_STEP.sec && !lab.hasFewRequests ? SHORT_STEP : PLAIN_GRID;
   return { windowUs, originUs: pressUs - (pressUs % COUNTED_US), untilUs };
-}
-
-/** The lesson as it was in each earlier release in which it differed (see `formerly`). */
-export function formerLessons(lesson: Lesson): Lesson[] {
-  if (!('impact' in lesson)) return [];
-  return [lesson.formerly ?? []]
-    .flat()
-    .map(({ opening, picture = lesson.picture, cure, price, inputs, when }) => ({
-      ...{ ...lesson, opening, picture },
-      break: { ...lesson.break, inputs, when },
-      cure: { ...lesson.cure, ...cure },
-      price: { ...lesson.price, ...price },
-    }));
 }
 
 function pressed({ button, words }: Pressed): Pressed {

@@ -6,7 +6,7 @@ import { builtIn } from './parts';
 import type { Scenario, ScenarioLink, ScenarioNode } from '../system/types';
 
 const base: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Two',
   seed: 7,
   pace: 1,

@@ -19,7 +19,7 @@ const echo = tinyKind({
 const withEcho: Catalogue = { ...builtIn, kind: (name) => (name === 'echo' ? echo : builtIn.kind(name)) };
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'A kind from outside',
   seed: 1,
   pace: 1,

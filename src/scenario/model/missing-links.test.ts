@@ -14,7 +14,7 @@ const clients = { id: 'clients', kind: 'traffic-source', at: [0, 0] } as const;
 const api = { id: 'api', kind: 'service', at: [9, 0] } as const;
 
 function scenarioOf(nodes: Scenario['nodes'], links: readonly ScenarioLink[] = []): Scenario {
-  return { version: 1, title: 'Made by hand', seed: 1, pace: 1, nodes, links };
+  return { version: 2, title: 'Made by hand', seed: 1, pace: 1, nodes, links };
 }
 
 function runOf(scenario: Scenario, untilSec = 5, limit = Infinity): Simulation {

@@ -7,7 +7,7 @@ import { builtIn } from './parts';
 import type { Scenario } from '../system/types';
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'One of each',
   seed: 1,
   pace: 1,

@@ -53,7 +53,7 @@ export interface ScenarioLink {
   unordered?: boolean;
 }
 
-export const SCENARIO_VERSION = 1;
+export const SCENARIO_VERSION = 2;
 
 export interface Scenario {
   version: typeof SCENARIO_VERSION;

@@ -19,7 +19,7 @@ export const writtenNode = v.strictObject({
 export const writtenScenario = v.strictObject({
   $schema: v.optional(v.unknown()),
   ...v.partial(scenarioForm).entries,
-  /** Links without a latency get 20 ms from clients and 1 ms inside. By default true only without `links`. */
+  /** Links without a latency get 20 ms from clients and 1 ms inside. With false they get none. */
   defaultDelays: v.optional(v.boolean('must be true or false')),
   nodes: v.pipe(
     v.array(writtenNode, 'must be a list'),

@@ -10,8 +10,7 @@ const DRAFT = 'http://json-schema.org/draft-07/schema#';
 const HELP: Readonly<Partial<Record<string, string>>> = {
   seed: 'The same seed gives the same run.',
   pace: 'Simulated seconds per real second, in the page.',
-  defaultDelays:
-    'Links without a latency get 20 ms from clients and 1 ms inside. True in a file without links.',
+  defaultDelays: 'Links without a latency get 20 ms from clients and 1 ms inside. With false they get none.',
   id: 'The name by which references, links and inputs know it.',
   count: 'Makes a group of so many equal nodes: api1, api2, …',
   zone: 'Its zone. With a list, the members of a count go to these zones in turn.',

@@ -71,15 +71,16 @@ function wrongEnds(between: Pair, index: number, names: readonly string[]): Mist
   );
 }
 
-/** Adds the links that the references need, with the usual delays. */
-export function withDefaultDelays(catalogue: Catalogue, scenario: Scenario): Scenario {
+/** Adds the links that the references need. Each link gets a stated delay, so a saved copy gives the same run. */
+export function withAllLinks(catalogue: Catalogue, scenario: Scenario, hasDefaultDelays: boolean): Scenario {
+  const delayMs = hasDefaultDelays ? DELAY_MS : { fromClients: 0, inside: 0 };
   const clients = new Set(
     scenario.nodes.filter(({ kind }) => catalogue.kind(kind)?.isSource).map(({ id }) => id),
   );
   const links = applyKnobs(catalogue, scenario, {}).links.map((link) => ({
     ...link,
     latencyMs:
-      link.latencyMs ?? DELAY_MS[link.between.some((id) => clients.has(id)) ? 'fromClients' : 'inside'],
+      link.latencyMs ?? delayMs[link.between.some((id) => clients.has(id)) ? 'fromClients' : 'inside'],
   }));
   return { ...scenario, links };
 }

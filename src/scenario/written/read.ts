@@ -4,12 +4,19 @@
 import type { Checked } from '../../patterns/reading/checked';
 import { buildModel, ScenarioProblem } from '../model/build';
 import type { Catalogue } from '../model/catalogue';
-import { NOWHERE, outlawProblem } from '../formats/checking';
-import { checkScenario, describeTooManyNodes, LIMITS, REPEATED_LINKS } from '../formats/scenarios/schema';
+import { NOWHERE, outlawProblem, withPlace } from '../formats/checking';
+import { withoutRetiredSwitches } from '../formats/migrations/scenario-steps';
+import {
+  checkScenario,
+  describeTooManyNodes,
+  LIMITS,
+  migrateScenario,
+  REPEATED_LINKS,
+} from '../formats/scenarios/schema';
 import { emptyScenario, type Scenario } from '../system/types';
 import { fieldsIn, itemsIn, soundFields, writtenScenario } from './form';
 import { formMistakes } from './form-mistakes';
-import { linksOf, withDefaultDelays } from './links';
+import { linksOf, withAllLinks } from './links';
 import { entryOf, memberMistakes } from './members';
 import { mistakesText, type Mistake } from './mistakes';
 import { kindMeant, nodeMistakes } from './node-mistakes';
@@ -27,7 +34,7 @@ export function kindsIn(catalogue: Catalogue, content: unknown): { kind: string 
 /** @param title for a scenario that has none */
 export function readScenario(
   catalogue: Catalogue,
-  content: unknown,
+  stored: unknown,
   whereabouts = NOWHERE,
   title?: string,
 ): Checked<Scenario> {
@@ -35,9 +42,12 @@ export function readScenario(
     ok: false,
     problem: mistakesText(all, whereabouts),
   });
-  const fields = fieldsIn(content);
-  const whole = mistakeOfWhole(content);
+  const whole = mistakeOfWhole(stored);
   if (whole) return refuse([whole]);
+  const current = migrateScenario(stored);
+  if (!current.ok) return { ok: false, problem: withPlace(current.problem, whereabouts(['version'])) };
+  const migrated = fieldsIn(current.value);
+  const fields = migrated.version === undefined ? withoutRetiredSwitches(migrated) : migrated;
   const entries = itemsIn(fields.nodes).map(entryOf);
   const nodes = entries.flatMap(({ members }) => members);
   const linked = linksOf(itemsIn(fields.links), nodes);
@@ -46,15 +56,15 @@ export function readScenario(
     nodeMistakes(catalogue, entry, nodes).map((one) => ({ ...one, path: ['nodes', index, ...one.path] })),
   );
   const mistakes = [
-    formMistakes(catalogue, content),
+    formMistakes(catalogue, fields),
     memberMistakes(entries),
     ofNodes,
     linked.mistakes,
   ].flat();
   if (mistakes.length > 0) return refuse(mistakes);
-  const outlaw = outlawProblem(content, 'scenario', whereabouts);
+  const outlaw = outlawProblem(stored, 'scenario', whereabouts);
   if (outlaw !== null) return { ok: false, problem: outlaw };
-  const { defaultDelays = !fields.links, ...given } = soundFields(writtenScenario, {
+  const { defaultDelays = true, ...given } = soundFields(writtenScenario, {
     ...fields,
     $schema: undefined,
   });
@@ -65,7 +75,7 @@ export function readScenario(
     links: linked.links,
   };
   try {
-    const scenario = defaultDelays ? withDefaultDelays(catalogue, listed) : listed;
+    const scenario = withAllLinks(catalogue, listed, defaultDelays);
     buildModel(catalogue, scenario);
     return checkScenario(scenario);
   } catch (error) {

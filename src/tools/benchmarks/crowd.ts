@@ -34,7 +34,7 @@ export function crowd(): Scenario {
       join(id);
     }
   }
-  return { version: 1, title: 'A crowd', seed: 7, pace: 1, nodes, links };
+  return { version: 2, title: 'A crowd', seed: 7, pace: 1, nodes, links };
 }
 
 /** Ten chains of clients, eight services and a database. */
@@ -46,5 +46,5 @@ export function hundredParts(): Scenario {
       ? { ...node, kind: 'database' }
       : { ...node, kind: 'service', params: { calls: `p${i + 1}` } };
   });
-  return { version: 1, title: 'A hundred parts', seed: 1, pace: 1, nodes, links: [] };
+  return { version: 2, title: 'A hundred parts', seed: 1, pace: 1, nodes, links: [] };
 }

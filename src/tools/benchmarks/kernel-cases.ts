@@ -63,7 +63,7 @@ export function mm1Bare(): number {
 }
 
 const source: Scenario = {
-  version: 1,
+  version: 2,
   title: 'M/M/1',
   seed: 7,
   pace: 1,

@@ -21,7 +21,7 @@ const brokers = ['b1', 'b2', 'b3'];
 const consumers = ['c1', 'c2', 'c3', 'c4'];
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'A log under load',
   seed: 7,
   pace: 1,

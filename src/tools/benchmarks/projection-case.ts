@@ -15,7 +15,7 @@ const REBUILD_US = 60_000_000;
 const LATEST_US = 200_000_000;
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'A rebuild',
   seed: 7,
   pace: 1,

@@ -17,7 +17,7 @@ const RUNS = 4_000;
 const CRASH_AFTER_US = 1_000_000;
 
 const cluster: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Raft',
   seed: 1,
   pace: 1,

@@ -34,7 +34,7 @@ const nodes = [
   node('mails', 'queue', {}),
   node('mailer', 'service', { workers: 16, serviceTimeMs: 100, takesFrom: 'mails' }),
 ];
-const scenario: Scenario = { version: 1, title: 'Shop', seed: 1, pace: 1, nodes, links: [] };
+const scenario: Scenario = { version: 2, title: 'Shop', seed: 1, pace: 1, nodes, links: [] };
 
 const budget = (events: number) => ({ budgetEvents: Math.max(20_000, sized(events)) });
 

@@ -26,7 +26,7 @@ const shards = ['a', 'b'].map((id, i) => ({
 }));
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'A split under load',
   seed: 7,
   pace: 1,

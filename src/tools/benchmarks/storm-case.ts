@@ -15,7 +15,7 @@ const FROM_US = 1_000_000;
 const UNTIL_US = 3_000_000;
 
 const storm: Scenario = {
-  version: 1,
+  version: 2,
   title: 'A retry storm',
   seed: 7,
   pace: 1,
@@ -32,7 +32,7 @@ const storm: Scenario = {
         retry: true,
         retryAttempts: 2,
         retryBackoff: 'fullJitter',
-        retryBaseMs: 10,
+        retryBaseMs: 20,
       },
     },
     {

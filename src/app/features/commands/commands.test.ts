@@ -31,7 +31,7 @@ function summary(id: string, life: SummaryView['life'] = 'up'): SummaryView {
 }
 
 const LAB: Lab = {
-  scenario: { version: 1, title: 'Test', seed: 1, pace: 1, nodes: [], links: [] },
+  scenario: { version: 2, title: 'Test', seed: 1, pace: 1, nodes: [], links: [] },
   knobs: [],
   presets: [{ id: 'slow', title: 'A slow start', help: 'It starts slowly.', knobs: {} }],
   charts: [],

@@ -7,7 +7,7 @@ import { COURSE, nextLab, ROUTES } from '../../../labs/routes';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { playLessonRun } from '../../../run/lesson/play';
 import { labRevision } from '../../../scenario/formats/revision';
-import { lessonStepsOf, formerLessons } from '../../../scenario/lab/lesson';
+import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
 import { fakeStorage } from '../share/testing/database';
 import { textOf } from '../narration/hold';
@@ -245,44 +245,4 @@ describe('a visitor', () => {
       expect(index()).toBe(pressed);
     },
   );
-
-  it('offers the lesson in a link that has its former opening, and plays the step of today', async () => {
-    const { enter, press, controller, done, index, store } = await openLesson();
-    const { lesson } = await enter('scaling');
-    const { spec: today } = controller.resumePoint() ?? expect.fail();
-    const spec = { ...today, knobs: formerLessons(lesson)[0].opening ?? expect.fail() };
-    await done(controller.open({ spec, playing: false }));
-    expect(store.lessonStepNumber()).toBe(0);
-    await press(0);
-    expect(index()).toBe(0);
-    expect(controller.resumePoint()?.spec.knobs).toEqual(lesson.opening);
-  });
-
-  it('finds a lesson step again in a link that has its former inputs', async () => {
-    const { enter, press, controller, done, index, takeUpLessonStep, store } = await openLesson();
-    const { lab, lesson } = await enter('two-phase-commit');
-    store.enterLesson(lab, formerLessons(lesson)[0], true);
-    expect((await press(0)).now.inputs).toMatchObject([{ args: ['afterRecord'] }]);
-    const [place, pressUs] = [structuredClone(controller.resumePoint()), store.lessonStartUs()];
-    store.enterLesson(lab, lesson, false);
-    if (place) await done(controller.open({ spec: place.spec, at: place.position, playing: false }));
-    expect(index()).toBeUndefined();
-    void takeUpLessonStep(1, pressUs ?? undefined);
-    await settle();
-    expect(index()).toBe(0);
-  });
-
-  it.each([0, 1])('finds the fix again in a link from former version %i of a lesson', async (version) => {
-    const { enter, press, controller, done, index, takeUpLessonStep, store } = await openLesson();
-    const { lab, lesson } = await enter('backpressure');
-    store.enterLesson(lab, formerLessons(lesson)[version], true);
-    await press(1);
-    const [place, pressUs] = [structuredClone(controller.resumePoint()), store.lessonStartUs()];
-    expect(JSON.stringify(place?.spec.knobs)).not.toContain('takesCredits');
-    store.enterLesson(lab, lesson, false);
-    if (place) await done(controller.open({ spec: place.spec, at: place.position, playing: false }));
-    void takeUpLessonStep(2, pressUs ?? undefined);
-    await settle();
-    expect(index()).toBe(1);
-  });
 });

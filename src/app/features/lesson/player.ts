@@ -4,7 +4,7 @@
  */
 import type { StagedLessonStep } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/shared/log';
-import { lessonStepsOf, formerLessons, ownPress } from '../../../scenario/lab/lesson';
+import { lessonStepsOf, ownPress } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
 import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';
 import { stepRequestOf } from '../../state/lesson/layout';
@@ -15,7 +15,6 @@ import { select, storeLog, useLab, type ResumePoint } from '../../state/run/stor
 import {
   currentLessonStep,
   isHealthy,
-  isRunOf,
   lessonFor,
   noteLessonStep,
   offerLesson,
@@ -161,12 +160,8 @@ export async function restoreLessonStep(stepNumber: number, pressUs?: number): P
   if (stepNumber === 0 || atUs === undefined) return;
   const press = { seed: spec.seed, atSec: atUs / US_PER_S };
   if (press.atSec > LATEST_START_SEC) return;
-  let staged: StagedLessonStep | null | undefined;
-  for (const version of [...formerLessons(lesson), lesson]) {
-    const request = stepRequestOf(lab, { lesson: version, index: stepNumber - 1, press });
-    staged = await controller.tryRequest('lessonStep', request);
-    if (staged && isRunOf(staged, useLab.getState())) break;
-  }
+  const request = stepRequestOf(lab, { lesson, index: stepNumber - 1, press });
+  const staged = await controller.tryRequest('lessonStep', request);
   // Also recorded if the run has diverged from the step, so that the button can lead back to it.
   if (useLab.getState().spec === spec && staged) noteLessonStep(spec, staged);
 }

@@ -30,8 +30,7 @@ interface Setting {
 function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: string | null): Setting[] {
   const { params, groups = {} } = specOf(kinds, node);
   const all = Object.entries(params).filter(
-    ([, spec]) =>
-      isRelevant(spec, valuesOf(kinds, node)) && !(spec.type === 'ref' && spec.port) && !('isLegacy' in spec),
+    ([, spec]) => isRelevant(spec, valuesOf(kinds, node)) && !(spec.type === 'ref' && spec.port),
   );
   const mainParams =
     partOf(node)?.main ??

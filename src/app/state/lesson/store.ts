@@ -5,7 +5,7 @@
 import { create } from 'zustand';
 import type { ParamValue, RunSpec, StagedLessonStep } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/shared/log';
-import { formerLessons, type Lesson } from '../../../scenario/lab/lesson';
+import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
 import { variantLessonOf } from '../../../scenario/lab/variants';
 import { runIdentity } from '../run/same-run';
@@ -138,9 +138,7 @@ export function isHealthy(state: LabState): boolean {
   const lesson = lessonFor(state);
   if (!lesson || !spec || !log || trial || currentLessonStep(state) || spec.variant !== undefined)
     return false;
-  // A link from an earlier release has the initial knobs of that release.
-  const openings = [lesson, ...formerLessons(lesson)].map(({ opening = {} }) => opening);
-  return openings.some((knobs) => sameKnobs(spec.knobs, knobs)) && currentBranch(log).inputs.length === 0;
+  return sameKnobs(spec.knobs, lesson.opening ?? {}) && currentBranch(log).inputs.length === 0;
 }
 
 /** The user's progress in the lesson. `isOnLesson` ends with an action of their own, such as a fault. */

@@ -132,7 +132,7 @@ export const HARD: readonly Challenge[] = [
       api: {
         part: 'service',
         count: 3,
-        params: { calls: 'partner', retry: true, retryBaseMs: 10, retryBudget: true, retryBudgetRatio: 0.2 },
+        params: { calls: 'partner', retry: true, retryBaseMs: 20, retryBudget: true, retryBudgetRatio: 0.2 },
       },
     },
     lesson:

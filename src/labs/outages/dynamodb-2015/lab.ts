@@ -25,7 +25,7 @@ const link = (a: string, b: string) => ({ between: [a, b] as const, latencyMs: 5
 
 export const lab: Lab = {
   scenario: {
-    version: 1,
+    version: 2,
     title: card.title,
     seed: 1,
     pace: 1,

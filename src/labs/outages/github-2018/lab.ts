@@ -40,7 +40,7 @@ const PAGE = ['read', 'read', 'read', 'read', 'write'].map((operation) => ({
 
 export const lab: Lab = {
   scenario: {
-    version: 1,
+    version: 2,
     title: 'GitHub, 21 October 2018',
     seed: 1,
     pace: 1,

@@ -5,7 +5,7 @@ const PROCESS = { workers: 8, serviceTimeMs: 50, serviceShape: 'erlang4', startM
 
 export const lab: Lab = {
   scenario: {
-    version: 1,
+    version: 2,
     title: card.title,
     seed: 1,
     pace: 1,

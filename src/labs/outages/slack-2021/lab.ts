@@ -25,7 +25,7 @@ const web = WEB.map((id, i): ScenarioNode => ({
 
 export const lab: Lab = {
   scenario: {
-    version: 1,
+    version: 2,
     title: card.title,
     seed: 1,
     pace: 2,

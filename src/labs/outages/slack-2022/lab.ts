@@ -27,7 +27,7 @@ const ROOMY = { workers: 60, serviceTimeMs: 1, serviceShape: 'constant' };
 
 export const lab: Lab = {
   scenario: {
-    version: 1,
+    version: 2,
     title: card.title,
     seed: 1,
     pace: 1,
@@ -44,7 +44,7 @@ export const lab: Lab = {
           keySkew: 0,
           retry: true,
           retryAttempts: 2,
-          retryBaseMs: 500,
+          retryBaseMs: 1000,
         },
       },
       {

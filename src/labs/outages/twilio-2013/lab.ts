@@ -4,7 +4,7 @@ const ACCOUNTS = ['Ana', 'Ben', 'Cleo'];
 
 export const lab: Lab = {
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Twilio, 18 July 2013',
     seed: 1,
     pace: 1,

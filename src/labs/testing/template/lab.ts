@@ -12,7 +12,7 @@ export const lab: Lab = {
   firstBreak: 'crash api',
   opening: { opened: [{ id: 'api', shows: ['load'] }] },
   scenario: {
-    version: 1,
+    version: 2,
     title: 'Lab template',
     seed: 1,
     pace: 1,

@@ -35,7 +35,7 @@ function run(reader: Values, sink: Values): InvariantStatus[] {
     { between: ['clients', 'reader'] as const, latencyMs: 10 },
     { between: ['reader', 'sink'] as const, latencyMs: 10 },
   ];
-  const scenario = { version: 1 as const, title: '', seed: 7, pace: 1, nodes, links };
+  const scenario = { version: 2 as const, title: '', seed: 7, pace: 1, nodes, links };
   const sim = new Simulation(
     buildModel(builtIn, scenario, {}, 7, ['bounded-buffer', 'no-more-than-requested']),
   );

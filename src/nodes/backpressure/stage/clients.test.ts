@@ -19,7 +19,7 @@ function tenItems(source: Values, stages: Values, inputs: readonly Input[] = [])
   const traffic = { to: 's1', ratePerSec: 10, arrivals: 'even', timeoutMs: 0, ...source };
   const sim = new Simulation(
     buildModel(builtIn, {
-      ...{ version: 1, title: '', seed: 7, pace: 1 },
+      ...{ version: 2, title: '', seed: 7, pace: 1 },
       nodes: [
         { id: 'source', kind: 'traffic-source', at: [0, 0], params: traffic },
         stage('s1', { downstream: 's2' }),

@@ -70,7 +70,7 @@ export const stageParams = {
   relaysRejections: onOff({
     title: 'Relay rejections',
     help: 'The stage responds only when the next stage has, so a rejection further on reaches the client. Otherwise it acknowledges at once, and discards what is rejected later.',
-    default: false,
+    default: true,
     when: { param: 'policy', is: ['shed'] },
   }),
   forgetsRequested: onOff({

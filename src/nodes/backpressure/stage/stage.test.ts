@@ -35,7 +35,7 @@ type Parts = {
 function pipeline({ source, stages, latencyMs = 0, inputs = [], seed = 7, lean = false }: Parts): Simulation {
   const ids = stages.map((_, index) => `s${index + 1}`);
   const scenario: Scenario = {
-    version: 1,
+    version: 2,
     title: '',
     seed,
     pace: 1,

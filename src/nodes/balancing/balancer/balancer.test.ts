@@ -14,7 +14,7 @@ import type { BalancerNodeState } from './state';
 const servers = ['s1', 's2', 's3'];
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'One queue',
   seed: 3,
   pace: 1,

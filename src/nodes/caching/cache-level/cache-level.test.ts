@@ -22,7 +22,7 @@ const store = (id: string, y: number): Scenario['nodes'][number] => ({
 
 /** Two clients' reads and writes through an instance and two stores to a database. */
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Levels',
   seed: 3,
   pace: 1,
@@ -72,8 +72,8 @@ function keysIn({ sim }: Session, id: string): number[] {
 
 describe('two levels on a topic', () => {
   /** Client 0 reads the related page of key 0, and client 1 the key. One write of 10 kB passes `a` at 2 s. */
-  function afterWrite(onNews: string, publishesByStrategy = true): RunView {
-    const params = { next: 'db', tells: 'bus', ttlMs: 0, relatedEvery: 2, onNews, publishesByStrategy };
+  function afterWrite(onNews: string): RunView {
+    const params = { next: 'db', tells: 'bus', ttlMs: 0, relatedEvery: 2, onNews };
     const source = (id: string, own: Record<string, ParamValue>): Scenario['nodes'][number] => ({
       ...{ id, kind: 'traffic-source', at: [0, 0] },
       params: { keys: 1, clients: 1, arrivals: 'even', ratePerSec: 10, ...own },
@@ -108,14 +108,12 @@ describe('two levels on a topic', () => {
   });
 
   it.each([
-    ['ignore', true, 0],
-    ['invalidate', true, 0.2],
-    ['tag', true, 0.2],
-    ['update', true, 10],
-    ['ignore', false, 0.2],
-    ['update', false, 0.2],
-  ])('[ML8] %s (by strategy: %s) sends %f kB', (onNews, byStrategy, kb) => {
-    expect(afterWrite(onNews, byStrategy).count('bus.passedOnKb')).toBeCloseTo(kb);
+    ['ignore', 0],
+    ['invalidate', 0.2],
+    ['tag', 0.2],
+    ['update', 10],
+  ])('[ML8] %s sends %f kB', (onNews, kb) => {
+    expect(afterWrite(onNews).count('bus.passedOnKb')).toBeCloseTo(kb);
   });
 });
 

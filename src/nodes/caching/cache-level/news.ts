@@ -22,9 +22,9 @@ import {
 
 /** Tells other levels about a write of so many bytes that has passed this level [ML8]. */
 export function tell(ctx: LevelContext, written: KeyedEntry, bytes: number): void {
-  const { tells, onNews, publishesByStrategy } = ctx.params;
-  if (publishesByStrategy && onNews === 'ignore') return;
-  const size = publishesByStrategy && onNews === 'update' ? bytes : DEFAULT_BYTES;
+  const { tells, onNews } = ctx.params;
+  if (onNews === 'ignore') return;
+  const size = onNews === 'update' ? bytes : DEFAULT_BYTES;
   if (hasBroker(ctx)) publish(ctx, written.key);
   else if (tells !== '') ctx.send(tells, 'news', written, size);
 }

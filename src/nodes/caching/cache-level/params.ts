@@ -1,7 +1,7 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { cacheParams } from '../cache/params';
 
-const { capacity, policy, ttlMs, ttlMode, startsWarm, warmsAll, lookupTimeMs } = cacheParams;
+const { capacity, policy, ttlMs, ttlMode, startsWarm, lookupTimeMs } = cacheParams;
 
 export const cacheLevelParams = {
   next: ref({
@@ -29,7 +29,7 @@ export const cacheLevelParams = {
         help: 'sharded: each key has one instance, so no key is stored twice',
       },
     ],
-    default: 'first',
+    default: 'inTurn',
   }),
   around: ref({
     title: 'Fallback',
@@ -57,7 +57,6 @@ export const cacheLevelParams = {
     default: 'absolute',
   }),
   startsWarm: { ...startsWarm, when: { param: 'isPrivate', is: [false] } },
-  warmsAll,
   lookupTimeMs,
   isPrivate: onOff({
     title: 'Private',
@@ -106,12 +105,6 @@ export const cacheLevelParams = {
     title: 'Publishes writes to',
     help: 'The topic or broker that is told about every write that passed this level. Empty means none.',
     restarts: true,
-  }),
-  publishesByStrategy: onOff({
-    title: 'Publish only what is needed',
-    help: 'On: a level that ignores remote writes publishes nothing, and only write-update sends a message as large as the write. Off: every write is published in 200 bytes.',
-    default: false,
-    isLegacy: true,
   }),
   onNews: choice({
     title: 'On a remote write',

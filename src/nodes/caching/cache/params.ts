@@ -46,13 +46,6 @@ export const cacheParams = {
     default: false,
     restarts: true,
   }),
-  warmsAll: onOff({
-    title: 'Warm all entries',
-    help: 'A warm start fills the whole capacity. Off: it fills at most 20,000 entries.',
-    default: false,
-    restarts: true,
-    when: { param: 'startsWarm', is: [true] },
-  }),
   lookupTimeMs: real({
     title: 'Lookup latency',
     help: 'Time of one lookup in the cache.',

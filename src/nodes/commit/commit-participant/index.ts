@@ -155,7 +155,7 @@ function hear(ctx: ParticipantContext, state: ParticipantState, message: Receive
   noteArrived(ctx, ctx.params.group, message);
   const from = ctx.places(ctx.params.group).indexOf(message.from);
   const part = state.parts.get(id);
-  const isOld = ctx.params.searchesLog && part === undefined && says !== 'prepare';
+  const isOld = part === undefined && says !== 'prepare';
   const committed = state.known.get(id) ?? (isOld ? loggedDecision(state, id) : undefined);
   const input = { type: 'hears', from, says } as const;
   if (part !== undefined) happen(ctx, state, part, input);

@@ -83,12 +83,6 @@ export const participantParams = {
       'voted, can resolve the doubt.',
     default: true,
   }),
-  searchesLog: onOff({
-    title: 'Find old decisions in the log',
-    help: 'On: the participant answers a question about an old transaction from its log. Off: it knows only the latest decisions, and takes older transactions for aborted.',
-    default: false,
-    isLegacy: true,
-  }),
   logsFirst: onOff({
     title: 'Log before voting',
     help: 'On: the yes vote is on disk before it is sent. Off: a participant that crashes can forget its vote.',

@@ -19,7 +19,7 @@ export const peerReplicaParams = {
   pullsOnDemand: onOff({
     title: 'Fetch on demand',
     help: 'A replica fetches the writes that a request waits for at once, and not at its next sync.',
-    default: false,
+    default: true,
   }),
   appliesAtOnce: onOff({
     title: 'Apply writes at once',

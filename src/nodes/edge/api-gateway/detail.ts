@@ -11,7 +11,7 @@ import { areConnected } from '../../display/details/reach';
 import { knownSinceUs, sentOf } from '../../display/details/sent';
 import { isOverloaded } from '../auth-service/state';
 import { forgeryTest } from '../forged';
-import { API_GATEWAY, AUTH_SERVICE, TOKEN_CLIENT } from '../kinds';
+import { API_GATEWAY, AUTH_SERVICE } from '../kinds';
 import { bearerOf, claimedUserOf, THIEF_ADDRESS } from '../site';
 import { isLogin } from './checks';
 import { checksOf, type Check } from './gates';
@@ -60,12 +60,7 @@ function fatesOf(seen: Gateway, sinceUs: number): Fate[] {
     fates.set(key, fate);
     if (as === 'thief' && status < 500 && call > (newest.get(to)?.call ?? -1)) newest.set(to, { call, fate });
   }
-  // Where the thief sends in place of the user, her earlier requests would look as if they went on.
-  const robbed = world.nodes.flatMap((one) =>
-    stateOf(one, TOKEN_CLIENT)?.theft && !one.params.worksDuringTheft && newest.has(one.id) ? one.id : [],
-  );
   return [...fates.values()]
-    .filter(({ role, from }) => role !== 'user' || !robbed.includes(from))
     .filter((one) => one.role !== 'thief' || one.status >= 500 || newest.get(one.from)?.fate === one)
     .sort((a, b) => b.requests.length - a.requests.length);
 }

@@ -1,5 +1,5 @@
 /** An audit log: records the decisions of gateways. It keeps the newest records, and totals over all of them. */
-import { counter, defineNode, failEverything, onOff, type Asked, type Context } from '../../../kernel/index';
+import { counter, defineNode, onOff, type Asked, type Context } from '../../../kernel/index';
 import { createStation } from '../../toolkit/station';
 import { stationParams } from '../../toolkit/params/station';
 import { workerPool } from '../../toolkit/traits/worker-pool';
@@ -45,6 +45,5 @@ export const kind = defineNode<typeof params, AuditState, AuditMessages>({
   disk: () => ({ count: 0, highest: new Map(), newest: [], sums: new Map() }),
   state: (_ctx, durable) => ({ durable, station: createStation() }),
   expects: { received: { audit: 'records' } },
-  onMessage: failEverything,
   unaffectedBy: { skew: 'keeps no clock' },
 });

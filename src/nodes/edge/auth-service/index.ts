@@ -2,7 +2,7 @@
  * An auth service: issues a signed token for a password, validates tokens for gateways, and revokes them. Logins and
  * validations share its workers. Its key and its revocations are on disk.
  */
-import { counter, defineNode, failEverything, int, onOff, real, US_PER_S } from '../../../kernel/index';
+import { counter, defineNode, int, onOff, real, US_PER_S } from '../../../kernel/index';
 import type { Context } from '../../../kernel/index';
 import { jsonObjectOf, jsonResponse, problemResponse, type HttpResponse } from '../../../patterns/edge/index';
 import {
@@ -182,7 +182,6 @@ export const kind = defineNode({
   disk: (ctx: AuthContext) => ({ key: drawKey(ctx), issued: 0, revoked: new Map(), grants: new Map() }),
   state: (_ctx: AuthContext, durable): AuthState => ({ durable, station: createStation(), usedAtUs: 0 }),
   expects: { received: { http: 'target', introspect: 'token' } },
-  onMessage: failEverything,
   actions: {
     revoke: {
       title: 'Revoke ann’s tokens',

@@ -1,5 +1,5 @@
 /** A policy engine: makes authorisation decisions for gateways. It keeps the risk level of each user on disk. */
-import { choice, counter, defineNode, failEverything, onOff, withHarm } from '../../../kernel/index';
+import { choice, counter, defineNode, onOff, withHarm } from '../../../kernel/index';
 import type { Asked, Context, NodeAction } from '../../../kernel/index';
 import { authorise, grants, roleOf, type AccessVerdict } from '../../../patterns/access/index';
 import { createStation } from '../../toolkit/station';
@@ -102,7 +102,6 @@ export const kind = defineNode({
   disk: () => ({ risky: new Set<string>() }),
   state: (_ctx: EngineContext, durable): EngineState => ({ durable, station: createStation() }),
   expects: { received: { authorise: 'permission' } },
-  onMessage: failEverything,
   actions: {
     raiseRisk: riskAction(
       true,

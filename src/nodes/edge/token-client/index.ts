@@ -50,7 +50,7 @@ function askAsUser(ctx: ClientContext, state: ClientState): void {
   renewStolenToken(ctx, state);
   if (theft)
     ask(ctx, state, { user, request: requestWith(theft.token, 'GET', '/posts'), by: 'thief', label: '' });
-  if (!theft || params.worksDuringTheft) ask(ctx, state, { user, request, by: 'usual', label: '' });
+  ask(ctx, state, { user, request, by: 'usual', label: '' });
 }
 
 export const inOffice = ({ site }: ClientParams): boolean => site === 'office';
@@ -147,9 +147,8 @@ const actions: Record<string, ClientAction> = {
   request: requestAction(
     (ctx, state, { operation }) => {
       const path = inOffice(ctx.params) ? '/posts' : '/orders';
-      const theft = ctx.params.worksDuringTheft ? null : state.theft;
-      const request = requestWith(theft?.token ?? TOKEN, operation === 'write' ? 'POST' : 'GET', path);
-      ask(ctx, state, { user: ctx.params.firstUser, request, by: theft ? 'thief' : 'usual', label: '' });
+      const request = requestWith(TOKEN, operation === 'write' ? 'POST' : 'GET', path);
+      ask(ctx, state, { user: ctx.params.firstUser, request, by: 'usual', label: '' });
       return null;
     },
     () => ({ operations: ['read', 'write'] }),

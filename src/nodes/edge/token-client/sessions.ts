@@ -43,12 +43,12 @@ export function ask(
   state: ClientState,
   what: Omit<Errand, '$shared' | 'number' | 'sinceUs'>,
 ): void {
-  const number = what.by === 'thief' && ctx.params.worksDuringTheft ? NO_REQUEST : ctx.beginRequest();
+  const number = what.by === 'thief' ? NO_REQUEST : ctx.beginRequest();
   const errand: Errand = { $shared: true, number, sinceUs: ctx.nowUs, ...what };
   const { user, request, label } = errand;
   if (label !== '') noteExchange(state.exchanges, label, { atUs: ctx.nowUs, request, response: 'under way' });
   if (bearerOf(request) !== TOKEN) {
-    send(ctx, state, errand, request);
+    send(ctx, errand, request);
     return;
   }
   const session = sessionOf(state, user);
@@ -56,7 +56,7 @@ export function ask(
     session.isLoggingIn = true;
     logIn(ctx, { user, refreshToken: session.refreshToken });
   }
-  if (ctx.nowUs < session.endsAtUs) send(ctx, state, errand, withToken(request, session.token));
+  if (ctx.nowUs < session.endsAtUs) send(ctx, errand, withToken(request, session.token));
   else {
     ctx.explain?.(
       errand.number,
@@ -74,8 +74,8 @@ function withToken(request: HttpRequest, token: string): HttpRequest {
   return { ...request, headers: Object.fromEntries(fields) };
 }
 
-function send(ctx: ClientContext, state: ClientState, errand: Errand, request: HttpRequest): void {
-  const isThief = ctx.params.worksDuringTheft ? errand.by === 'thief' : state.theft !== null;
+function send(ctx: ClientContext, errand: Errand, request: HttpRequest): void {
+  const isThief = errand.by === 'thief';
   const isManaged = isThief ? ctx.params.thiefHasDevice : errand.by !== 'phone';
   const question = { ...request, client: isThief ? THIEF_ADDRESS : errand.user, isManaged };
   const data: Sent = { request, errand };
@@ -189,7 +189,7 @@ function onLogin(
   }
   for (const errand of session.waiting.splice(0)) {
     const { label, sinceUs: atUs, request } = errand;
-    if (hasToken) send(ctx, state, errand, withToken(request, token));
+    if (hasToken) send(ctx, errand, withToken(request, token));
     else {
       if (label !== '') noteExchange(state.exchanges, label, { atUs, request, response: 'no answer' });
       ctx.explain?.(errand.number, 'no token', `The login fails, so {${ctx.id}} cannot send the request.`);

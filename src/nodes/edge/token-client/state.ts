@@ -48,14 +48,6 @@ export const clientParams = {
     default: 4000,
     logScale: true,
   }),
-  worksDuringTheft: onOff({
-    title: 'Owner works during a theft',
-    help: 'A thief sends requests beside the token’s owner, and only hers count as the client’s. Otherwise he takes her place.',
-    default: false,
-    isLegacy: true,
-    restarts: true,
-    when: { param: 'site', is: ['office'] },
-  }),
   thiefHasDevice: onOff({
     title: 'Thief uses the owner’s device',
     help: 'The thief’s requests come from the owner’s managed device, as with malware, so no policy can tell them from hers.',

@@ -35,7 +35,7 @@ export const aggregateServiceParams = {
   separateSnapshots: onOff({
     title: 'Separate snapshot read',
     help: 'On: a service that uses snapshots first reads the snapshot, and then the events after it. Off: one read returns both.',
-    default: false,
+    default: true,
   }),
   replayTimeMs: real({
     title: 'Replay time',

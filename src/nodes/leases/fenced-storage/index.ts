@@ -2,7 +2,7 @@
  * A store of numbers that checks fencing tokens. It rejects requests whose token is lower than the highest that it has
  * seen. All data are on disk.
  */
-import { counter, defineNode, failEverything, onOff, withHarm } from '../../../kernel/index';
+import { counter, defineNode, onOff, withHarm } from '../../../kernel/index';
 import type { Asked, Context } from '../../../kernel/index';
 import { admitRead, createObject, takeWrite, type FencedObject } from '../../../patterns/lease/index';
 import { counted } from '../../wording/phrases';
@@ -115,6 +115,5 @@ export const kind = defineNode<typeof storageParams, FencedStorageState, Storage
     refused: null,
     durable,
   }),
-  onMessage: failEverything,
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

@@ -52,8 +52,8 @@ function createState(): LockClientState {
 
 function terms(ctx: ClientContext): LeaseTerms {
   const { params } = ctx;
-  const { minds, freesBlindly, backsOff } = params;
-  const own = termsOf(params, { minds, freesBlindly, backsOff, retryJitter: 0.5 });
+  const { minds, freesBlindly } = params;
+  const own = termsOf(params, { minds, freesBlindly, retryJitter: 0.5 });
   if (params.sendsInstant) own.ttlMs += CLOCKS_BEGIN_MS + ctx.clockUs() / US_PER_MS;
   return own;
 }

@@ -45,12 +45,6 @@ export const lockClientParams = {
     help: 'On: the client does not write when its lock has expired by its own clock. The lock can still expire after this check.',
     default: false,
   }),
-  backsOff: onOff({
-    title: 'Back off after a split vote',
-    help: 'On: without a majority, the client also unlocks servers that have not responded yet, and only then starts its retry interval, as in Redlock.',
-    default: false,
-    isLegacy: true,
-  }),
   stallRatio: real({
     title: 'GC pause rate',
     help: 'Fraction of updates in which the process pauses just before it writes, as in a garbage collection.',

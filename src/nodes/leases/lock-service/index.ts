@@ -2,7 +2,7 @@
  * A lock service: stores the holder of each lock, releases locks that have expired on its own clock, and gives each
  * grant a fencing token. Locks and the last token are on its disk.
  */
-import { counter, defineNode, failEverything, gauge, onOff, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, gauge, onOff, US_PER_MS } from '../../../kernel/index';
 import type { Asked, Context, Timer } from '../../../kernel/index';
 import {
   acquire,
@@ -125,7 +125,6 @@ export const kind = defineNode({
   }),
   onStart,
   timers: { 'runs out': expire },
-  onMessage: failEverything,
   actions: {
     expire: {
       title: 'Release all locks',

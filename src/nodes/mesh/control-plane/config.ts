@@ -1,5 +1,5 @@
 /** What a control plane tells its sidecars: routes, the proxy config, certificates. */
-import { namesIn, US_PER_MS, type PolicyUse } from '../../../kernel/index';
+import { namesIn, US_PER_MS } from '../../../kernel/index';
 import { issue, type Certificate } from '../../../patterns/certificates/index';
 import { listedIn } from '../../../patterns/registry/index';
 import type { MeshConfig, Route, Routes } from '../../toolkit/messages';
@@ -11,20 +11,6 @@ import type { ControlContext, Mesh } from './state';
 
 export function servicesOf({ params }: ControlContext): string[] {
   return namesIn({ many: true }, params.services);
-}
-
-/** The trace hash reads the routes, so these options are sent only when they are on: released runs keep their hash. */
-function withoutUnusedOptions({ id, params }: PolicyUse): PolicyUse {
-  const { countAtStart, keepWindow, budgetRule, ...others } = params;
-  return {
-    id,
-    params: {
-      ...others,
-      ...(countAtStart && { countAtStart }),
-      ...(keepWindow && { keepWindow }),
-      ...(budgetRule === 'successes' && { budgetRule }),
-    },
-  };
 }
 
 /** The routes that follow from the parameters and from who reports. */
@@ -47,8 +33,8 @@ export function routesOf(
   });
   const policies = [
     ...within(params.timeoutMs),
-    ...policyUse('retry', 'retry', retryParams, params).map(withoutUnusedOptions),
-    ...policyUse('circuit-breaker', 'breaker', breakerParams, params).map(withoutUnusedOptions),
+    ...policyUse('retry', 'retry', retryParams, params),
+    ...policyUse('circuit-breaker', 'breaker', breakerParams, params),
   ];
   return { $shared: true, version, services, policies, isPermissive, loadsUnchecked, forgetsFile };
 }

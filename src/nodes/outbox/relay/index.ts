@@ -24,7 +24,6 @@ import { endRound, noteTable, noteTicks, readTable } from './table';
 
 /** An operator runs the relay while a service is set to use the outbox, and until that is empty. */
 function isDeployed({ params, observer }: RelayContext): boolean {
-  if (!params.onlyWithOutbox) return true;
   return observer.nodes.some((node) =>
     node.id === params.database
       ? (diskOf(node, OUTBOX_DATABASE)?.outbox.size ?? 0) > 0

@@ -62,12 +62,6 @@ export const relayParams = {
     breaks: 'the order of numbers is mistaken for the order of commits',
     when: asks,
   }),
-  onlyWithOutbox: onOff({
-    title: 'Run only with an outbox',
-    help: 'On: the relay is deployed together with the outbox, so it leaves the database alone while services do dual writes.',
-    default: false,
-    isLegacy: true,
-  }),
   timeoutMs: real({
     title: 'Timeout',
     help: 'How long the relay waits for a response from the database or the broker.',

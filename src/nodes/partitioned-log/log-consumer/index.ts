@@ -18,13 +18,13 @@ import {
   noteJoined,
   takeEffect,
 } from './reading';
-import { createState, type LogConsumerContext, type LogConsumerState } from './state';
+import { createState, type LogConsumerContext, type LogConsumerState, type PartitionState } from './state';
 
 export type { LogConsumerState } from './state';
 
 /** The interval at which it checks that every partition has an open request for records. */
 const TICK_MS = 250;
-/** The interval at which it checks whether commits have been switched on, while they are off. */
+/** The period of the commit timer while the consumer commits after every poll. */
 const COMMIT_LOOK_MS = 1000;
 
 function commitPeriodMs({ commitEveryMs }: LogConsumerContext['params']): number {
@@ -34,7 +34,11 @@ function commitPeriodMs({ commitEveryMs }: LogConsumerContext['params']): number
 function commitDone(ctx: LogConsumerContext, state: LogConsumerState): void {
   // During an at-most-once poll the position is behind the committed offset, which must not go back.
   if (state.poll?.commitsFirst) return;
-  if (ctx.params.commits === 'after' && !state.hangs) commit(ctx, state, state.readings);
+  if (ctx.params.commits !== 'after' || state.hangs) return;
+  // Without an interval the end of a poll commits, and this timer only repeats a commit that failed.
+  const isDue = ({ id }: PartitionState): boolean =>
+    ctx.params.commitEveryMs > 0 || id !== state.poll?.reading;
+  commit(ctx, state, state.readings.filter(isDue));
 }
 
 function fetchAll(ctx: LogConsumerContext, state: LogConsumerState): void {

@@ -41,7 +41,7 @@ export const logConsumerParams = {
   }),
   commitEveryMs: real({
     title: 'Commit interval',
-    help: 'How often the consumer commits the offsets of processed records. With 0, it commits after every poll, and once a second during a long one.',
+    help: 'How often the consumer commits the offsets of processed records. With 0, it commits after every poll.',
     unit: 'ms',
     min: 0,
     max: 600_000,

@@ -35,7 +35,7 @@ export function clusterScenario({ consumers: count, partitions, params = {} }: C
   const between = (from: readonly string[], to: readonly string[]) =>
     from.flatMap((a) => to.map((b) => ({ between: [a, b] as const })));
   return {
-    version: 1,
+    version: 2,
     title: '',
     seed: 1,
     pace: 1,

@@ -35,7 +35,7 @@ const ledgerParams = {
     unit: 'ms',
     min: 0,
     max: 60_000,
-    default: 0,
+    default: 10,
   }),
   ...balanceParams,
 };

@@ -30,7 +30,7 @@ function paramsOf(kind: string): Params {
 function scenarioOf(router: Params, source: Params, kind: string): Scenario {
   const ids = Array.from({ length: 7 }, (_, i) => `n${i}`);
   return {
-    version: 1,
+    version: 2,
     title: 'Hash router',
     seed: 3,
     pace: 1,

@@ -90,7 +90,7 @@ const schemeParams = {
     unit: 'ms',
     min: 0,
     max: 1000,
-    default: 0,
+    default: 0.001,
     logScale: true,
   }),
   clusterSize: int({

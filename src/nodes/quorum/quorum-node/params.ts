@@ -42,7 +42,7 @@ const quorumParams = {
   zoneAware: onOff({
     title: 'Zone-aware placement',
     help: 'The replicas of a key go to different zones, as far as there are enough zones.',
-    default: false,
+    default: true,
     restarts: true,
   }),
   readLevel: choice({
@@ -251,7 +251,7 @@ const timeParams = {
     unit: 'ms',
     min: 0,
     max: 60_000,
-    default: 2,
+    default: 0.1,
     logScale: true,
   }),
   writeShape: shapeParam('Disk latency distribution', 'constant'),

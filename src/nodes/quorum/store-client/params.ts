@@ -68,13 +68,6 @@ export const storeClientParams = {
     default: 0,
     restarts: true,
   }),
-  spikeAddsSessions: onOff({
-    title: 'A spike adds sessions',
-    help: 'A spike multiplies the number of sessions. Otherwise the same sessions send faster, and those with a script cancel their open requests.',
-    default: false,
-    isLegacy: true,
-    restarts: true,
-  }),
   forgetsContext: onOff({
     title: 'Write without context',
     help: 'Writes do not say which versions their writer has seen.',

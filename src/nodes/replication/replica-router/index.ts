@@ -145,7 +145,7 @@ function describeChoice(
 }
 
 /** The database for a read: the primary when the options demand it, otherwise any database that answers. */
-function readerFor(ctx: RouterContext, state: ReplicaRouterState, { client, tries, message }: Sent): string {
+function readerFor(ctx: RouterContext, state: ReplicaRouterState, { client, tries }: Sent): string {
   const { readsFrom, replicas } = ctx.params;
   const { primary } = state.lead;
   if (readsFrom === 'primary') return primary;
@@ -155,14 +155,7 @@ function readerFor(ctx: RouterContext, state: ReplicaRouterState, { client, trie
   const answers = (id: string): boolean => !ctx.skips(id) && (state.avoided.get(id) ?? 0) <= ctx.nowUs;
   const all = ctx.members(replicas).filter((id) => readsFrom === 'any' || id !== primary);
   const good = all.filter(answers);
-  // An avoided replica is still asked first when the caller has the time for a second try, at the primary.
-  const isOnlyTry = tries === 0 && isTooLate(message.deadlineUs, ctx.nowUs, ctx.params.timeoutMs * US_PER_MS);
-  if (
-    good.length === 0 &&
-    primary !== '' &&
-    (isOnlyTry || all.some((id) => ctx.skips(id))) &&
-    answers(primary)
-  ) {
+  if (good.length === 0 && primary !== '' && answers(primary)) {
     for (const id of all) checkOn(ctx, state, id);
     return primary;
   }

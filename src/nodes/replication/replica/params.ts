@@ -1,5 +1,4 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
-import { SHIPMENT_ENTRIES } from '../../../patterns/replication/index';
 import { cvParam, shapeParam } from '../../toolkit/params/distribution';
 import { stationParams } from '../../toolkit/params/station';
 import { overloadParams } from '../../toolkit/params/overload';
@@ -59,12 +58,12 @@ export const replicaParams = {
     ...MANY_MS,
     title: 'Replica flush time',
     help: 'Time that a replica needs to write received entries to its disk, before it acknowledges them. PostgreSQL and MySQL wait for that.',
-    default: 0,
+    default: 1,
   }),
   hidesWaiting: onOff({
     title: 'Hide unacknowledged writes',
     help: 'On: readers at the primary see a write only when it is acknowledged, as in PostgreSQL. Off: they can read a write that a failover loses.',
-    default: false,
+    default: true,
     when: { param: 'waitsFor', is: ['some', 'all'] },
   }),
   fallsBackMs: int({
@@ -88,14 +87,14 @@ export const replicaParams = {
     unit: 'entries',
     min: 1,
     max: 1_000_000,
-    default: SHIPMENT_ENTRIES,
+    default: 20_000,
     logScale: true,
   }),
   applyTimeMs: real({
     ...MANY_MS,
     title: 'Apply time',
     help: 'Mean time that a replica needs to make one write visible. It applies one write after the other.',
-    default: 5,
+    default: 0.05,
   }),
   applyShape: shapeParam('Apply time distribution', 'exponential'),
   applyCv: cvParam('Apply time variation', 'applyShape'),
@@ -124,7 +123,7 @@ export const replicaParams = {
   outlivesWitness: onOff({
     title: 'Continue without the witness',
     help: 'While the witness is unreachable, the primary keeps its lease as long as all replicas confirm it.',
-    default: false,
+    default: true,
   }),
   keepsDiverged: onOff({
     title: 'Keep diverged writes',

@@ -18,7 +18,7 @@ function run(ignoresVersions: boolean, inputs: readonly ReturnType<typeof at>[] 
     },
   ];
   const links = [{ between: ['updaters', 'store'] as const, latencyMs: 10 }];
-  const model = buildModel(builtIn, { version: 1, title: '', seed, pace: 1, nodes, links }, {}, seed, [
+  const model = buildModel(builtIn, { version: 2, title: '', seed, pace: 1, nodes, links }, {}, seed, [
     'no-lost-update',
   ]);
   const sim = new Simulation(model);

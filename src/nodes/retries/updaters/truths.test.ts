@@ -24,7 +24,8 @@ function contest(updaters: number, backoff: string): Scenario {
         updaters,
         everySec: 0,
         backoff,
-        baseMs: 5,
+        // The article's delay after the first failure is twice its base of 5 ms.
+        baseMs: backoff === 'decorrelatedJitter' ? 5 : 10,
         capMs: 2000,
         timeoutMs: 600_000,
       },
@@ -37,7 +38,7 @@ function contest(updaters: number, backoff: string): Scenario {
     },
   ];
   return {
-    version: 1,
+    version: 2,
     title: '',
     seed: 1,
     pace: 1,

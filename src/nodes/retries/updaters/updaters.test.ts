@@ -22,7 +22,7 @@ function run(
 ): { sim: Simulation; state: UpdatersState; value: number } {
   const sim = new Simulation(
     buildModel(builtIn, {
-      version: 1,
+      version: 2,
       title: '',
       seed: 7,
       pace: 1,

@@ -33,7 +33,7 @@ const params = {
   failureEvents: onOff({
     title: 'Failure events',
     help: 'On: when a step before the pivot has used up its attempts, its service gets a failure event and rejects the order, which compensates the earlier steps. Off: the event is a dead letter, and the order stays open.',
-    default: false,
+    default: true,
   }),
   patience: { ...repeatParams.patience, when: { param: 'failureEvents', is: [true] } },
   logTimeMs: real({

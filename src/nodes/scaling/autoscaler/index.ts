@@ -110,8 +110,8 @@ function probeMembers(ctx: ScalerContext, state: ScalerState): void {
 }
 
 function look(ctx: ScalerContext, state: ScalerState): void {
-  const { rule, balancer, on, measuresWhenOff } = ctx.params;
-  if (!on && !measuresWhenOff) ctx.gauge('utilisation', NaN);
+  const { rule, balancer, on } = ctx.params;
+  if (!on) ctx.gauge('utilisation', NaN);
   else if (rule === 'utilisation' && balancer === '') probeMembers(ctx, state);
   else ctx.call(askedOf(ctx.params), rule === 'backlog' ? 'depth' : 'load', null, LOOK);
 }

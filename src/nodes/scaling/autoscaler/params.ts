@@ -43,13 +43,6 @@ export const autoscalerParams = {
     help: 'Adds and removes nodes. When switched off, the autoscaler only measures.',
     default: true,
   }),
-  measuresWhenOff: onOff({
-    title: 'Measure while off',
-    help: 'The autoscaler polls the load even while it is switched off.',
-    default: true,
-    isLegacy: true,
-    when: { param: 'on', is: [false] },
-  }),
   min: int({
     title: 'Minimum nodes',
     help: 'Number of nodes that run even without any work.',

@@ -1,7 +1,6 @@
 import { US_PER_S } from '../../../kernel/index';
 import { bestServers, speedUp as lawOf } from '../../../patterns/batch-job/index';
 import { withDisplay, type NodeSummary } from '../../display/index';
-import { counted } from '../../wording/phrases';
 import type { SystemState, BatchJobState } from './state';
 import { kind, type JobContext, isBusy, seconds } from './index';
 
@@ -18,7 +17,7 @@ function summary({ systems }: BatchJobState, params: JobContext['params']): Node
     meters: [
       ...systems.map((system, index) => ({
         label: targets[index],
-        text: progressOf(system, params.pollsWhenIdle),
+        text: progressOf(system),
       })),
       ...(servers > 0 ? [{ label: 'Amdahl limit', text: lawOf(servers, params).toFixed(2), unit: '×' }] : []),
     ],
@@ -26,11 +25,10 @@ function summary({ systems }: BatchJobState, params: JobContext['params']): Node
 }
 
 /** The state of a job, in a word or two. */
-function progressOf({ run, done, servers, isDue }: SystemState, knowsServers: boolean): string {
+function progressOf({ run, done, isDue }: SystemState): string {
   if (run !== null) return `${run.phases[run.begun - 1].name} ${run.begun}/${run.phases.length}`;
   if (isDue) return 'requested';
-  if (done !== null) return seconds(done.tookUs);
-  return knowsServers ? counted(servers, 'server') : 'idle';
+  return done === null ? 'idle' : seconds(done.tookUs);
 }
 
 export const displayed = withDisplay(kind, {

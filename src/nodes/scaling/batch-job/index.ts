@@ -47,7 +47,7 @@ function askAll(ctx: JobContext, { systems }: BatchJobState): void {
 }
 
 function look(ctx: JobContext, state: BatchJobState): void {
-  if (ctx.params.pollsWhenIdle || state.systems.some(({ isDue }) => isDue)) askAll(ctx, state);
+  if (state.systems.some(({ isDue }) => isDue)) askAll(ctx, state);
 }
 
 /** The data that comes back with the end of a part, or with the timer of its next attempt. */

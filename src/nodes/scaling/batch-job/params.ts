@@ -48,12 +48,6 @@ export const batchJobParams = {
     high: 'after a crash of one server, the job would wait for hours.',
     logScale: true,
   }),
-  pollsWhenIdle: onOff({
-    title: 'Poll while idle',
-    help: 'The job asks for the number of servers every second, and not only when it is about to run.',
-    default: true,
-    isLegacy: true,
-  }),
   skipsBarrier: onOff({
     title: 'Skip the barrier',
     help: 'All tasks are sent at once, even if they need results of earlier tasks.',

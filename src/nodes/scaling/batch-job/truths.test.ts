@@ -21,7 +21,7 @@ const WORK_SEC = 3_600;
 function speedUpOf(count: number, serialRatio: number, exchangeRatio: number, inputs: string[] = []): number {
   const servers = Array.from({ length: count }, (_, i) => `s${i + 1}`);
   const scenario: Scenario = {
-    version: 1,
+    version: 2,
     title: 'A job',
     seed: 1,
     pace: 1,

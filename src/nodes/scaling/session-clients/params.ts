@@ -13,7 +13,7 @@ export const sessionClientsParams = {
   mirrors: onOff({
     title: 'Mirror traffic',
     help: 'Sends a copy of each request to the second system. Throughput and errors then count both.',
-    default: true,
+    default: false,
   }),
   ratePerSec: { ...ratePerSec, when: [] },
   shape: { ...shape, when: [] },

@@ -2,7 +2,7 @@
  * The job store: keeps the jobs, their schedules and the records of their launches on disk. It accepts launch records
  * only from the scheduler with the highest fencing token.
  */
-import { choice, counter, defineNode, failEverything, int, onOff, withHarm } from '../../../kernel/index';
+import { choice, counter, defineNode, int, onOff, withHarm } from '../../../kernel/index';
 import type { Asked, Context } from '../../../kernel/index';
 import {
   AUTUMN_DAY,
@@ -150,6 +150,5 @@ export const kind = defineNode({
   traits: [{ ...workerPool(['jobs', 'aboutTo', 'launched'], answer), onProbe: undefined }],
   disk: firstDisk,
   state: (_ctx, durable): JobStoreState => ({ station: createStation(), durable }),
-  onMessage: failEverything,
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

@@ -15,13 +15,6 @@ const storageParams = {
   workers: { ...stationParams.workers, default: 8 },
   queueCapacity: { ...stationParams.queueCapacity, default: 100 },
   serviceTimeMs: { ...stationParams.serviceTimeMs, default: 5 },
-  readsAllJobs: onOff({
-    title: 'Read all jobs',
-    help: 'On: a read gets the last result of each job, and is stale while any is overdue. Off: it gets the newest result of any job.',
-    default: false,
-    isLegacy: true,
-    restarts: true,
-  }),
   ignoresTokens: onOff({
     title: 'Ignore fencing tokens',
     help: 'The storage accepts a run from a stale leader, although a newer leader has taken that run over.',
@@ -103,9 +96,7 @@ function refuse(ctx: StorageContext, disk: Disk, run: Run): 'refused' {
 function takeEffect(ctx: StorageContext, disk: Disk, run: Run, times: number): Outcome {
   const delayMin = Math.max(0, ctx.nowUs - run.dueAtUs) / US_PER_S;
   disk.effects++;
-  disk.newestUs = ctx.params.readsAllJobs
-    ? advanceCurrent(disk.currentUs, run)
-    : Math.max(disk.newestUs, run.dueAtUs);
+  disk.newestUs = advanceCurrent(disk.currentUs, run);
   ctx.count('effects');
   ctx.observe('delayMin', delayMin);
   ctx.observer.waited(ctx.id, ctx.nowUs - run.dueAtUs);

@@ -19,7 +19,7 @@ function run(deadlineRestarts: boolean): { brokenAtUs: number; says: string } {
     { id: 'api', kind: 'service', at: [0, 0], params: { hangRatio: 1, workers: 100 } },
   ];
   const links = [{ between: ['clients', 'api'] as const, latencyMs: 10 }];
-  const scenario = { version: 1 as const, title: '', seed: 7, pace: 1, nodes, links };
+  const scenario = { version: 2 as const, title: '', seed: 7, pace: 1, nodes, links };
   const sim = new Simulation(buildModel(builtIn, scenario, {}, 7, ['deadline-holds']));
   sim.advance(10 * SEC);
   return invariantStatuses(sim)[0];

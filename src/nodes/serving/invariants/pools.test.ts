@@ -17,7 +17,7 @@ const steady = { serviceShape: 'constant' };
  * call.
  */
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Pools',
   seed: 1,
   pace: 1,

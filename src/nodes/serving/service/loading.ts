@@ -147,12 +147,15 @@ function endLoad(
   if (!hasAnswer) ctx.count('failedLoads');
   own.isLoaded = hasAnswer || (own.isLoaded && params.keepsLastLoad);
   own.failures = own.isLoaded ? 0 : own.failures + 1;
-  const baseUs = params.loadTimeoutMs * US_PER_MS;
+  const timeoutUs = params.loadTimeoutMs * US_PER_MS;
   const backoff = params.loadBacksOff ? 'fullJitter' : 'immediate';
-  const waitUs = backoffUs({ backoff, baseUs, capUs: MOST_TIMEOUTS * baseUs }, own.failures, 0, () =>
-    ctx.uniform(LOAD),
+  const waitUs = backoffUs(
+    { backoff, baseUs: 2 * timeoutUs, capUs: MOST_TIMEOUTS * timeoutUs },
+    own.failures,
+    0,
+    () => ctx.uniform(LOAD),
   );
-  planLoad(ctx, state, end.startedAtUs + Math.max(baseUs, waitUs) - ctx.nowUs);
+  planLoad(ctx, state, end.startedAtUs + Math.max(timeoutUs, waitUs) - ctx.nowUs);
 }
 
 /** An administrative request waits in the same queue as all others. */

@@ -12,7 +12,7 @@ import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
 
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Front and back',
   seed: 1,
   pace: 1,

@@ -14,7 +14,7 @@ import { parseInput } from '../../../scenario/text/read-input';
 
 /** One request every 120 ms; a call takes 310 ms. The breaker opens at the second failure in a row, for a second. */
 const scenario: Scenario = {
-  version: 1,
+  version: 2,
   title: 'Guarded calls',
   seed: 1,
   pace: 1,

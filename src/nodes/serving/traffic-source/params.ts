@@ -17,7 +17,7 @@ export const sourceParams = {
   triesOthers: onOff({
     title: 'Retry on another instance',
     help: 'When an instance does not respond, the request goes to another one. Retries go to the others too.',
-    default: false,
+    default: true,
   }),
   route: ref({
     title: 'Route',

@@ -116,11 +116,11 @@ function onMessage(ctx: PlannerContext, state: PlannerState, message: Received<S
   }
   ctx.reply(message, 'completed');
   if (type === 'split') wishSplit(ctx, state, from);
-  // A shard that is being removed repeats its request, and the last one may arrive after it has left.
-  else if ([...state.durable.shards, ...state.durable.retiring].includes(from)) {
+  // A shard that is being removed repeats its request until it leaves.
+  else if (state.durable.shards.includes(from)) {
     const { durable } = state;
     durable.shards = durable.shards.filter((id) => id !== from);
-    if (!durable.retiring.includes(from)) durable.retiring.push(from);
+    durable.retiring.push(from);
     goOn(ctx, state);
   }
 }

@@ -70,7 +70,7 @@ export function createState(ctx: PlannerContext, durable: PlannerState['durable'
 
 /** The map in which these shards have the keys that their scheme gives them. */
 export function evenMap({ params, seed }: PlannerContext, shards: readonly NodeId[]): ShardMap {
-  return firstMap({ ...params, salt: params.salted ? seed : undefined }, shards);
+  return firstMap({ ...params, salt: seed }, shards);
 }
 
 export function firstDisk(ctx: PlannerContext): PlannerState['durable'] {

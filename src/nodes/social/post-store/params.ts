@@ -48,7 +48,7 @@ export const postStoreParams = {
     unit: 'ms',
     min: 0,
     max: 1000,
-    default: 0,
+    default: 5,
   }),
   pullCost: real({
     title: 'Cost of querying an author',

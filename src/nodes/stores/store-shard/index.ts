@@ -26,7 +26,7 @@ const params = {
     unit: 'ms',
     min: 0,
     max: 1000,
-    default: 0,
+    default: 0.5,
   }),
   refreshMs: int({
     title: 'Refresh interval',

@@ -37,7 +37,7 @@ function scenarioOf({ rate, unitMs = 10, leaves = 1, root, leaf, seed = 1 }: Tre
     serviceShape: 'exponential',
   };
   return {
-    version: 1,
+    version: 2,
     title: 'A fan-out',
     seed,
     pace: 1,

@@ -36,12 +36,6 @@ export const collectorParams = {
     default: 0.1,
     when: atTail,
   }),
-  acceptsLogs: onOff({
-    title: 'A log line replaces a trace',
-    help: 'An error that its service has written to a structured log needs no trace here, since the trace id joins its lines.',
-    default: false,
-    isLegacy: true,
-  }),
   capacity: int({
     title: 'Max stored traces',
     help: 'Number of kept traces. The oldest one makes room for a new one.',

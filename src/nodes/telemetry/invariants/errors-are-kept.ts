@@ -19,7 +19,7 @@ export const invariant = defineInvariant<Memo>({
   id: 'errors-are-kept',
   title: 'Every error has its trace',
   explain:
-    'When a service that exports spans returns an error to a client, a collector keeps the trace of that request. A collector may accept a structured log line in its place.',
+    'When a service that exports spans returns an error to a client, a collector keeps the trace of that request. A structured log line may take its place.',
   on: ['send', 'state'],
   init: () => ({ due: new Map<number, number>(), kept: 0, trail: createTrail() }),
   observe: ({ due, broken }, { subject }, world) => {
@@ -29,7 +29,7 @@ export const invariant = defineInvariant<Memo>({
     const { from, to } = world.links[link];
     const { exportsTo, logs } = world.nodes[from].params;
     if (!exportsTo || world.nodes[to].kind === SERVICE || due.has(request)) return;
-    if (!logs || !acceptsLogs(world)) due.set(request, world.nowUs);
+    if (!logs) due.set(request, world.nowUs);
   },
   check: (memo, world, only) => {
     if (memo.due.size === 0) return;
@@ -45,10 +45,6 @@ export const invariant = defineInvariant<Memo>({
   blames,
   holds: ({ kept }) => `No trace of an error is missing. ${counted(kept, 'was', 'were')} kept.`,
 });
-
-function acceptsLogs({ nodes }: SeenWorld): boolean {
-  return nodes.some(({ kind, params }) => kind === COLLECTOR && params.acceptsLogs === true);
-}
 
 function longestWaitUs({ nodes }: SeenWorld): number {
   const waits = nodes.map(({ kind, params }) => (kind === COLLECTOR ? Number(params.waitMs) : 0));

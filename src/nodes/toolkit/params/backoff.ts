@@ -11,11 +11,11 @@ export const backoffParams = {
     help: 'How long to wait before the next attempt.',
     options: [
       { value: 'immediate', title: 'none', help: 'no delay' },
-      { value: 'fixed', title: 'fixed', help: 'always one backoff unit' },
+      { value: 'fixed', title: 'fixed', help: 'always the base delay' },
       {
         value: 'exponential',
         title: 'exponential',
-        help: '2, 4, 8 … backoff units, up to the cap',
+        help: 'the base delay, doubled after each attempt up to the cap',
       },
       { value: 'fullJitter', title: 'full jitter', help: 'a random time up to the exponential delay' },
       {
@@ -26,7 +26,7 @@ export const backoffParams = {
       {
         value: 'decorrelatedJitter',
         title: 'decorrelated jitter',
-        help: 'a random time between one backoff unit and three times the last delay',
+        help: 'a random time between the base delay and three times the last delay',
       },
     ],
     default: 'fullJitter',
@@ -42,13 +42,13 @@ export const backoffParams = {
     ],
   }),
   baseMs: real({
-    title: 'Backoff unit',
-    help: 'Exponential backoff waits 2, 4, 8 … units, and full or equal jitter up to that, so enter half of your client’s base delay. Fixed backoff waits one unit.',
+    title: 'Base delay',
+    help: 'The delay before the first retry. Full and equal jitter wait at most that long, and decorrelated jitter at least.',
     unit: 'ms',
     min: 1,
     max: 600_000,
-    default: 100,
-    low: 'with a unit of zero, the delay cannot grow.',
+    default: 200,
+    low: 'a delay of zero cannot grow.',
     logScale: true,
     when: { param: 'backoff', is: waits },
     advice: [{ below: 10, says: 'The next attempt comes before most causes are gone.' }],

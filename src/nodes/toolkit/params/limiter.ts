@@ -114,5 +114,5 @@ export const limitFields = choice({
     },
     { value: 'draft10', title: 'version 10', help: 'RateLimit-Policy and RateLimit' },
   ],
-  default: 'draft06',
+  default: 'draft10',
 });

@@ -59,7 +59,7 @@ export const overloadParams = {
   dropsCancelled: onOff({
     title: 'Drop cancelled requests',
     help: 'A queued request leaves the queue when its caller cancels it. A query that has begun runs to its end.',
-    default: false,
+    default: true,
   }),
   ...slowdownParams,
 };

@@ -12,7 +12,7 @@ export const forwardingCancellations: Trait<Proxy, unknown> = {
     dropsCancelled: onOff({
       title: 'Forward cancellations',
       help: 'When a caller cancels a request, the next node is told. A request that still waits here is not sent on.',
-      default: false,
+      default: true,
     }),
   },
   onStart: follow,

@@ -12,7 +12,7 @@ export const skippingDead: Trait<Caller, unknown> = {
     skipsDead: onOff({
       title: 'Health checks',
       help: 'An instance that does not respond is marked unhealthy, and gets no calls until it passes a health check.',
-      default: false,
+      default: true,
     }),
   },
   onStart: follow,

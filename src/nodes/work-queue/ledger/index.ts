@@ -2,7 +2,7 @@
  * A ledger: records the side effects of jobs. An entry marked `once` is deduplicated; any other is recorded each time
  * it arrives. Recorded entries survive a crash, queued ones do not.
  */
-import { counter, defineNode, failEverything, withHarm } from '../../../kernel/index';
+import { counter, defineNode, withHarm } from '../../../kernel/index';
 import type { Asked, Context } from '../../../kernel/index';
 import { markSeen, takeEffect } from '../../../patterns/outbox/index';
 import { counted } from '../../wording/phrases';
@@ -88,6 +88,5 @@ export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>(
   traits: [workerPool(['booking', 'marking'], answer, { work: 'booking', spans: spanCalled('booking') })],
   disk: () => ({ times: new Map(), twice: 0, seen: new Set(), positions: new Map() }),
   state: (_ctx, durable) => ({ station: createStation(), latest: null, durable }),
-  onMessage: failEverything,
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

@@ -67,7 +67,7 @@ export const queueParams = {
   returnsAtOnce: onOff({
     title: 'Requeue at once',
     help: 'When a consumer is killed, its messages go to the others without a backoff, as in RabbitMQ. It gets no more until it polls again.',
-    default: false,
+    default: true,
   }),
   order: choice({
     title: 'Ordering',

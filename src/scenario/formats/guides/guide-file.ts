@@ -183,9 +183,7 @@ export function checkGuide(content: unknown, whereabouts = NOWHERE): Checked<Own
       };
   }
   const own =
-    scenario === undefined
-      ? null
-      : checkScenario(scenario, undefined, (path) => whereabouts(['scenario', ...path]));
+    scenario === undefined ? null : checkScenario(scenario, (path) => whereabouts(['scenario', ...path]));
   if (own?.ok === false) return own;
   return { ok: true, value: { lab, engine, revision, title, stops, scenario: own?.value ?? null } };
 }

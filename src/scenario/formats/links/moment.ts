@@ -281,9 +281,7 @@ export function inputProblem({ atUs, untilUs, action, args, switchesTo }: Input)
 function assemble(from: WrittenMoment, whereabouts: Whereabouts): Checked<Moment> {
   const { inputs, branches, current, scenario } = from;
   const scenarioChecked =
-    scenario === undefined
-      ? null
-      : checkScenario(scenario, undefined, (path) => whereabouts(['scenario', ...path]));
+    scenario === undefined ? null : checkScenario(scenario, (path) => whereabouts(['scenario', ...path]));
   if (scenarioChecked?.ok === false) return scenarioChecked;
   const wrong = (path: readonly (string | number)[], says: string): Checked<never> => ({
     ok: false,

@@ -101,21 +101,6 @@ describe('a scenario from outside', () => {
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
   });
 
-  it('of an older version is brought up to this one, and then checked as any other', () => {
-    // An invented version 0, in which the pace was called speed.
-    const { pace, ...rest } = base;
-    const zero = { ...rest, version: 0, speed: pace };
-    const migrations = {
-      0: ({ speed, ...old }: Readonly<Record<string, unknown>>) => ({ ...old, version: 1, pace: speed }),
-    };
-    expect(checkScenario(zero, migrations)).toEqual({ ok: true, value: base });
-    expect(checkScenario({ ...zero, speed: 'fast' }, migrations)).toEqual({
-      ok: false,
-      problem: 'pace of the scenario must be a number; it is "fast".',
-    });
-    expect(problemOf(zero)).toBe('The scenario is of version 0, which is older than any this page knows.');
-  });
-
   it('may be deep or huge: it is refused, or taken, in words', () => {
     let deep: unknown = 1;
     for (let i = 0; i < 20_000; i++) deep = [deep];

@@ -16,7 +16,8 @@ import {
   withPlace,
   type Whereabouts,
 } from '../checking';
-import { migrate, type Migrations } from '../migrate';
+import { migrate } from '../migrate';
+import { SCENARIO_STEPS } from '../migrations/scenario-steps';
 import { serviceTables } from './operations-schema';
 import { expandLinks, expandNode, groupMistakes, type ShortScenario } from './short-form';
 import { MOST_NAMES_AT_END } from './shorten';
@@ -139,7 +140,7 @@ export const sloForm = v.strictObject(
 );
 
 export const scenarioForm = v.strictObject({
-  version: v.literal(SCENARIO_VERSION, `must be ${SCENARIO_VERSION}, the only version there is`),
+  version: v.literal(SCENARIO_VERSION, `must be at most ${SCENARIO_VERSION}, the latest version`),
   /** In a file, by default its name. */
   title: v.pipe(v.string('must be a text'), v.maxLength(LIMITS.titleLength, 'is too long')),
   /** The same seed gives the same run. In a file, by default 1. */
@@ -162,20 +163,13 @@ export const scenarioForm = v.strictObject({
   ),
 });
 
-/** Steps from older versions to this one. There is no older version yet. */
-const MIGRATIONS: Migrations = {};
-
 /**
  * Checks the form of a whole scenario, as the page writes it, and expands its short form; `written/` reads what people write.
  * `buildModel` checks its kinds, parameters and links. @param whereabouts returns the
  * places of parts in a file
  */
-export function checkScenario(
-  input: unknown,
-  migrations = MIGRATIONS,
-  whereabouts = NOWHERE,
-): Checked<Scenario> {
-  const current = migrated(input, migrations);
+export function checkScenario(input: unknown, whereabouts = NOWHERE): Checked<Scenario> {
+  const current = migrateScenario(input);
   if (!current.ok) return { ok: false, problem: withPlace(current.problem, whereabouts(['version'])) };
   const result = v.safeParse(scenarioForm, current.value, { abortEarly: true });
   if (!result.success)
@@ -223,10 +217,10 @@ function entriesProblem({ nodes }: ShortScenario, whereabouts: Whereabouts): str
 }
 
 /** Converts a scenario of an older version to this one. Other content stays as it is. */
-function migrated(input: unknown, migrations: Migrations): Checked<unknown> {
+export function migrateScenario(input: unknown): Checked<unknown> {
   const version = typeof input === 'object' && input !== null && 'version' in input ? input.version : null;
   const isOld = Number.isInteger(version) && Number(version) < SCENARIO_VERSION;
   return isOld
-    ? migrate(input, version, SCENARIO_VERSION, migrations, 'scenario')
+    ? migrate(input, version, SCENARIO_VERSION, SCENARIO_STEPS, 'scenario')
     : { ok: true, value: input };
 }

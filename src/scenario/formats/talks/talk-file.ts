@@ -203,7 +203,7 @@ export function checkTalk(content: unknown, whereabouts = NOWHERE): Checked<Talk
       `The talk has ${Math.ceil(bytes / 1000)} kB, and may have at most ${TALK_LIMITS.bytes / 1000} kB.`,
     );
   const scenarios = (result.output.scenarios ?? []).map((one, index) =>
-    checkScenario(one, undefined, (path) => whereabouts(['scenarios', index, ...path])),
+    checkScenario(one, (path) => whereabouts(['scenarios', index, ...path])),
   );
   const slides: TalkSlide[] = [];
   for (const [index, one] of result.output.slides.entries()) {
