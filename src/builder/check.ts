@@ -151,7 +151,7 @@ const unused: Rule = (kinds, scenario) => {
     : gap(says, 'Draw a link to it, or delete it.');
 };
 
-export function check(kinds: Kinds, scenario: Scenario, isChallenge = false): Finding {
+export function check(kinds: Kinds, scenario: Scenario): Finding {
   const lack = [nobodyAsks, freePort, noWorkers].reduce<Finding | undefined>(
     (found, rule) => found ?? rule(kinds, scenario),
     undefined,
@@ -160,6 +160,6 @@ export function check(kinds: Kinds, scenario: Scenario, isChallenge = false): Fi
   const idle = unused(kinds, scenario);
   if (idle && idle.fixes.length > 0) return idle;
   // An idle part that no press can link must not hide what would fail.
-  const next = firstTrap(kinds, scenario, isChallenge) ?? loadFinding(kinds, scenario);
+  const next = firstTrap(kinds, scenario) ?? loadFinding(kinds, scenario);
   return next.about === 'ready' ? (idle ?? next) : next;
 }

@@ -13,8 +13,6 @@ import { withCalls } from './operations';
 import { withNewRoute } from './routes';
 import { missing, refused, saying, settle, andThen, type Edit } from './settle';
 
-/** A dead cache must not hold a request for as long as a slow database may. */
-const CACHE_TIMEOUT_MS = 50;
 /** So many more members can a new autoscaler start. */
 const SPARE = 4;
 
@@ -112,27 +110,18 @@ export function withSettings(node: ScenarioNode, name: string, settings: LinkSet
 
 function filled(kinds: Kinds, scenario: Scenario, { owner, named, param, spec }: Filling): Scenario {
   if (spec === ROUTES) return changed(scenario, owner.nodes, (node) => withNewRoute(node, named.name));
-  const isPlainCache = named.front.kind === 'cache' && !named.front.params?.database;
-  const next = changed(
+  return changed(
     scenario,
     owner.nodes.filter(({ kind }) => kind === owner.front.kind),
     (node) => {
       const linked = withParams(node, {
         [param]: [...(spec.many ? namedIn(kinds, node, param) : []), named.name].join(' '),
       });
-      if (node.kind !== 'service') return linked;
-      const timed = isPlainCache ? withSettings(linked, named.name, { timeoutMs: CACHE_TIMEOUT_MS }) : linked;
-      return spec.port && !spec.port.reversed
-        ? withLastCall(timed, named.name, spec.port.type === 'events')
-        : timed;
+      return node.kind === 'service' && spec.port && !spec.port.reversed
+        ? withLastCall(linked, named.name, spec.port.type === 'events')
+        : linked;
     },
   );
-  if (owner.front.kind !== 'cache' || param !== 'database') return next;
-  // A cache that reads through takes as long as its database.
-  const hasty = next.nodes.filter(
-    ({ callSettings }) => callSettings?.[owner.name]?.timeoutMs === CACHE_TIMEOUT_MS,
-  );
-  return changed(next, hasty, (node) => withSettings(node, owner.name, { timeoutMs: undefined }));
 }
 
 /** Operations do not follow the references, so each gets the new call as its last step. */

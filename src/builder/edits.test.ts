@@ -52,13 +52,12 @@ describe('links', () => {
     });
   });
 
-  it('to a cache wait 50 ms, so its death fails nobody; not so when it reads through', () => {
+  it('to a cache need no settings for its death to fail nobody', () => {
     const cached = draw('cache api>cache', shop);
-    expect(apiOf(cached)?.callSettings).toEqual({ cache: { timeoutMs: 50 } });
+    expect(apiOf(cached)?.callSettings).toBeUndefined();
     expect(
       runSystem(cached, 10, ['2s crash cache']).rate('clients.requests.completed', 3, 10),
     ).toBeGreaterThan(50);
-    expect(apiOf(draw('cache>db', cached))?.callSettings).toBeUndefined();
   });
 
   it('from a balancer to a second service make one group with the links of both', () => {

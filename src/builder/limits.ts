@@ -1,10 +1,9 @@
 /** What a challenge allows while its design is drawn. */
 import { entryOf } from '../nodes/toolkit/shared/operations';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { cardOf, cardsOf, groupOf, nodesCalled } from '../scenario/cards/cards';
+import { cardOf, cardsOf, groupOf, nodesCalled, toSelfHosted } from '../scenario/cards/cards';
 import { specOf, valuesOf, type Kinds } from './kinds';
 import { drawnLinks, isCall, keyOf } from './links';
-import { isEitherWay, toChallengeNode } from '../scenario/cards/in-challenge';
 import { isListed, partOf } from '../scenario/cards/palette';
 
 export interface Limits {
@@ -24,10 +23,10 @@ export function isFree(limits: Limits | undefined, node: ScenarioNode, param: st
   return !limits || isListed((entryOf(limits.given, groupOf(node)) ?? partOf(node))?.free ?? [], param);
 }
 
-/** The drawing with its added components as a challenge has them. */
+/** The drawing with its added components self-hosted, since the trials of a challenge can break them. */
 export function fitToChallenge(limits: Limits | undefined, scenario: Scenario): Scenario {
   if (!limits) return scenario;
-  const nodes = scenario.nodes.map((node) => (isGiven(limits, node) ? node : toChallengeNode(node)));
+  const nodes = scenario.nodes.map((node) => (isGiven(limits, node) ? node : toSelfHosted(node)));
   return { ...scenario, nodes };
 }
 
@@ -51,7 +50,6 @@ export function breachOf(kinds: Kinds, limits: Limits, before: Scenario, after: 
     const fixed = Object.entries(specOf(kinds, node).params).find(
       ([param, { type }]) =>
         type !== 'ref' &&
-        !isEitherWay(node.kind, param) &&
         valuesOf(kinds, node)[param] !== valuesOf(kinds, old)[param] &&
         !isFree(limits, node, param),
     );

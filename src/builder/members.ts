@@ -1,5 +1,6 @@
 /** The members of a card: their number, their zones, and two cards that become one group. */
 import { withoutGuess } from '../scenario/system/guessed';
+import { ZONE_LATENCY_MS } from '../scenario/model/zones';
 import { COUNT, type Scenario, type ScenarioLink, type ScenarioNode } from '../scenario/system/types';
 import { countProblem } from './add';
 import {
@@ -16,8 +17,6 @@ import { arranged, lanesOf } from './lanes';
 import { memberIds, nameProblem, repointed, takenNames } from './names';
 import { missing, refused, saying, settle, andThen, type Edit } from './settle';
 
-/** What a first zone adds to each link that leaves it. */
-const ZONE_LATENCY_MS = 1;
 const MOST_ZONES = 20;
 
 const withEnd = (link: ScenarioLink, old: string, id: string): ScenarioLink => {

@@ -118,9 +118,7 @@ function coldStart(kinds: Kinds, scenario: Scenario): Finding | undefined {
       settle(
         kinds,
         scenario,
-        changed(scenario, cold, (node) =>
-          withParams(withoutGuess(node, 'startsWarm'), { startsWarm: true, warmsAll: true }),
-        ),
+        changed(scenario, cold, (node) => withParams(withoutGuess(node, 'startsWarm'), { startsWarm: true })),
       ),
     ),
   };

@@ -7,18 +7,16 @@ import { buildModel, type KnobValues } from '../scenario/model/build';
 import { lacksOf } from '../scenario/model/warnings/lacks';
 import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
-import { check } from './check';
-import { draw, made } from './testing/draw';
+import { draw } from './testing/draw';
 
-const WARM = { startsWarm: true, warmsAll: true, ttlMs: 86_400_000 };
+const WARM = { startsWarm: true, ttlMs: 86_400_000 };
 const users = (keys: number, to = 'api') =>
-  part('users', 'traffic-source', { to, keys, keySkew: 0, ratePerSec: 1000, writeRatio: 0, skipsDead: true });
+  part('users', 'traffic-source', { to, keys, keySkew: 0, ratePerSec: 1000, writeRatio: 0 });
 const db = part('db', 'database', { workers: 100, serviceTimeMs: 0.1 });
 const api = part('api', 'service', {
   workers: 10_000,
   serviceTimeMs: 0.1,
   data: 'cache db',
-  skipsDead: true,
 });
 const cached = (keys: number, params: KnobValues, count = 1): Scenario =>
   systemOf(users(keys), api, team('cache', count, 'cache', { ...WARM, ...params }), db);
@@ -73,17 +71,6 @@ describe('a warm cache', () => {
     expect(entriesIn(run, 'cache2')).toBe(1e6);
     expect(missShare(run, 4)).toBe(0);
   });
-
-  it('runs as before up to 20,000 entries, and an older file with more gets a warning and a fix', () => {
-    const hashWith = (warmsAll: boolean): string =>
-      runSystem(cached(50_000, { capacity: 20_000, warmsAll }), 0.2).session.sim.hashHex();
-    expect(hashWith(true)).toBe(hashWith(false));
-    const older = systemOf(users(5e5), api, part('cache', 'cache', { startsWarm: true, capacity: 5e5 }), db);
-    expect(lacksOf(buildModel(builtIn, older))).toEqual([
-      expect.stringContaining('only 20,000 of its 500,000'),
-    ]);
-    expect(lacksOf(buildModel(builtIn, made(check(builtIn, older).fixes[0].edit)))).toEqual([]);
-  });
 });
 
 describe('more keys than a table can list', () => {
@@ -116,7 +103,7 @@ describe('a database', () => {
     const scenario = draw('clients replica clients>db');
     const group = scenario.nodes.find(({ kind }) => kind === 'replica')?.group ?? '';
     const usual = { ...writes, [`${group}.workers`]: 100, [`${group}.serviceTimeMs`]: 1 };
-    const small = { ...usual, [`${group}.shipEntries`]: 200 };
+    const small = { ...usual, [`${group}.shipEveryMs`]: 200, [`${group}.shipEntries`]: 200 };
     // One interval of 200 ms holds 400 writes. With 200 entries each, 1,000 a second stay behind.
     expect(runSystem(scenario, 3, [], usual).mean('db1.unsent', 2)).toBeLessThan(400);
     expect(runSystem(scenario, 3, [], small).mean('db1.unsent', 2)).toBeGreaterThan(2000);

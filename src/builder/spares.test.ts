@@ -9,7 +9,8 @@ import { checkScenario } from '../scenario/formats/scenarios/schema';
 import type { Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { setParam } from './edits';
-import { NEWER } from '../scenario/cards/newer';
+import { specOf, withParams } from './kinds';
+import { changed } from '../scenario/cards/cards';
 import { draw, made } from './testing/draw';
 
 type Run = ReturnType<typeof runSystem>;
@@ -17,14 +18,13 @@ type Run = ReturnType<typeof runSystem>;
 const failed = ({ count }: Run, fromSec = 0): number =>
   ['failed', 'rejected', 'timedOut'].reduce((sum, end) => sum + count(`requests.${end}`, fromSec), 0);
 
-/** The drawing as the palette made it before it had these settings. */
-const older = (scenario: Scenario): Scenario => ({
-  ...scenario,
-  nodes: scenario.nodes.map((node) => ({
-    ...node,
-    params: Object.fromEntries(Object.entries(node.params ?? {}).filter(([name]) => !(name in NEWER))),
-  })),
-});
+const NO_FAILOVER = { triesOthers: false, skipsDead: false, outlivesWitness: false, spread: 'first' };
+
+const withoutFailover = (scenario: Scenario): Scenario =>
+  changed(scenario, scenario.nodes, (node) => {
+    const own = Object.entries(NO_FAILOVER).filter(([name]) => name in specOf(kinds, node).params);
+    return withParams(node, Object.fromEntries(own));
+  });
 
 const fixed = (scenario: Scenario): Scenario => made(check(kinds, scenario).fixes[0].edit);
 const shopWith = (store: string): Scenario =>
@@ -43,17 +43,14 @@ describe('a dead member', () => {
     ['the witness', shopWith('replica*3'), 'db-witness'],
     ['a server behind an API gateway', behind('api-gateway', 'gateway'), 'api1'],
     ['a server behind a CDN', behind('cdn', 'cdn'), 'api1'],
-  ])('is skipped: %s. An older drawing gets that with one press', (_, scenario, id) => {
+  ])('is skipped, unless that is switched off: %s', (_, scenario, id) => {
     const impacted = (one: Scenario): number => {
       const run = runSystem(one, 30, [`5s crash ${id}`]);
       const slowest = run.quantile('responseTimeMs', 0.99, 12);
       return failed(run, 12) + Number(slowest > 900);
     };
     expect(impacted(scenario)).toBe(0);
-    expect(impacted(older(scenario))).toBeGreaterThan(0);
-    expect(check(kinds, older(scenario)).about).toBe('trap');
-    expect(check(kinds, fixed(older(scenario))).about).toBe('ready');
-    expect(impacted(fixed(older(scenario)))).toBe(0);
+    expect(impacted(withoutFailover(scenario))).toBeGreaterThan(0);
   });
 
   it.each(['crash', 'kill', 'pause'])('[K-C16] gets its share again after a %s', (fault) => {
@@ -89,13 +86,13 @@ describe('a dead member', () => {
 describe('a primary with one replica', () => {
   const pair = shopWith('replica*2');
 
-  it.each(['db1', 'db2'])('survives the crash of %s, also in an older drawing', (id) => {
-    for (const scenario of [pair, older(pair)])
+  it.each(['db1', 'db2'])('survives the crash of %s, also without health checks', (id) => {
+    for (const scenario of [pair, withoutFailover(pair)])
       expect(failed(runSystem(scenario, 40, [`10s crash ${id}`]), 20)).toBe(0);
   });
 
   it('reads from the replica again when that is back', () => {
-    for (const scenario of [pair, older(pair)])
+    for (const scenario of [pair, withoutFailover(pair)])
       expect(
         runSystem(scenario, 30, ['5s..15s crash db2']).rate('db2.requests.completed', 18),
       ).toBeGreaterThan(45);
@@ -164,13 +161,14 @@ describe('a setting that would do nothing', () => {
   const afterPause = (one: Scenario): number =>
     runSystem(one, 120, ['10s..20s pause db']).rate('requests.completed', 60);
 
-  it('cancelling at a database that ignores it is named, and ends a storm of retries once it is fixed', () => {
-    const deaf = storm({ downstreamCancels: true }, {});
+  it('cancelling ends a storm of retries, and is named at a database that ignores it', () => {
+    const deaf = storm({ downstreamCancels: true }, { dropsCancelled: false });
     expect(warnings(deaf)).toEqual([
       'web.downstreamCancels has no effect on db while db.dropsCancelled is false.',
     ]);
-    expect([afterPause(deaf), warnings(fixed(deaf))]).toEqual([0, []]);
-    expect(afterPause(fixed(deaf))).toBeGreaterThan(25);
+    const usual = storm({ downstreamCancels: true }, {});
+    expect([afterPause(deaf), warnings(usual)]).toEqual([0, []]);
+    expect(afterPause(usual)).toBeGreaterThan(25);
   });
 
   it('a database that drops late work ends the storm too', () => {
@@ -178,7 +176,7 @@ describe('a setting that would do nothing', () => {
   });
 });
 
-it.each(readdirSync('docs/systems'))('the example %s has the settings of new parts', (name) => {
+it.each(readdirSync('docs/systems'))('the example %s is ready to run', (name) => {
   const scenario = made(checkScenario(JSON.parse(readFileSync(`docs/systems/${name}`, 'utf8'))));
   expect(check(kinds, scenario).about).toBe('ready');
 });

@@ -10,15 +10,9 @@ import { specOf, valuesOf, type Kinds } from './kinds';
 import { callFacts, setCall } from './link-settings';
 import { drawnLinks, isCall, reached } from './links';
 import { setCount } from './members';
-import { olderSettings } from './older';
 import { andThen } from './settle';
 
-type Trap = (
-  kinds: Kinds,
-  scenario: Scenario,
-  card: DrawnCard,
-  isChallenge?: boolean,
-) => Omit<Finding, 'about'> | false;
+type Trap = (kinds: Kinds, scenario: Scenario, card: DrawnCard) => Omit<Finding, 'about'> | false;
 
 const copiesOrShards = (kinds: Kinds, scenario: Scenario, name: string): Finding['fixes'] => [
   { title: 'Replicas', edit: convert(kinds, scenario, name, 'replica') },
@@ -161,40 +155,29 @@ const TRAPS: readonly Trap[] = [
   tooFewCopies,
   idleBulkhead,
   idleConsumers,
-  olderSettings,
 ];
 
-export function trapOf(
-  kinds: Kinds,
-  scenario: Scenario,
-  name: string,
-  isChallenge = false,
-): Finding | undefined {
+export function trapOf(kinds: Kinds, scenario: Scenario, name: string): Finding | undefined {
   const card = cardOf(scenario, name);
   for (const trap of TRAPS) {
-    const found = card && trap(kinds, scenario, card, isChallenge);
+    const found = card && trap(kinds, scenario, card);
     if (found) return { about: 'trap', ...found };
   }
   return undefined;
 }
 
-/** These only say that the palette has a better value than the default of a kind. */
-const OF_DEFAULTS: readonly Trap[] = [stubbornClients, olderSettings];
-
-/** Every trap of every card. A system that names no component of the palette, such as a lab, keeps its defaults. */
+/** Every trap of every card. */
 export function trapsOf(kinds: Kinds, scenario: Scenario): Finding[] {
-  const usesPalette = scenario.nodes.some(({ part }) => part !== undefined);
-  const traps = TRAPS.filter((trap) => usesPalette || !OF_DEFAULTS.includes(trap));
   return cardsOf(scenario).flatMap((card) =>
-    traps.flatMap((trap): Finding[] => {
+    TRAPS.flatMap((trap): Finding[] => {
       const found = trap(kinds, scenario, card);
       return found ? [{ about: 'trap', ...found }] : [];
     }),
   );
 }
 
-export const firstTrap = (kinds: Kinds, scenario: Scenario, isChallenge = false): Finding | undefined =>
+export const firstTrap = (kinds: Kinds, scenario: Scenario): Finding | undefined =>
   cardsOf(scenario).reduce<Finding | undefined>(
-    (found, card) => found ?? trapOf(kinds, scenario, card.name, isChallenge),
+    (found, card) => found ?? trapOf(kinds, scenario, card.name),
     undefined,
   );

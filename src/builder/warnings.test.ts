@@ -2,7 +2,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { openSystem, systemIds } from '../labs/testing/recovery';
 import { builtIn, loadAllParts } from '../scenario/model/parts';
-import { draw } from './testing/draw';
+import { draw, tuned } from './testing/draw';
 import { drawingWarnings } from './warnings';
 
 beforeAll(loadAllParts);
@@ -14,13 +14,9 @@ it('has no warning for a lab or an example that is run as a file', async () => {
   expect(found).toEqual([]);
 }, 60_000);
 
-it('warns once where a drawn component has two causes of the same effect', () => {
-  const drawn = draw('clients service*2 clients>api');
-  const nodes = drawn.nodes.map((node) =>
-    node.id === 'clients' ? { ...node, params: { to: 'api' } } : node,
-  );
-  const warnings = drawingWarnings(builtIn, { ...drawn, nodes }).filter((says) =>
-    says.includes('keep calling'),
-  );
-  expect(warnings).toEqual([expect.stringMatching(/Fix: clients.triesOthers=true clients.skipsDead=true$/)]);
+it('warns of clients that were told not to fail over, with the fix', () => {
+  const stubborn = tuned(draw('clients service*2 clients>api'), { 'clients.triesOthers': false });
+  expect(drawingWarnings(builtIn, stubborn)).toEqual([
+    expect.stringMatching(/keep calling.*Fix: clients.triesOthers=true$/),
+  ]);
 });

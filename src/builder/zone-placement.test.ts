@@ -1,12 +1,9 @@
-/** A new key-value store puts the replicas of a key into different zones, and an older one is offered that. */
+/** A key-value store puts the replicas of a key into different zones. */
 import { expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { createPreference, preferenceOf } from '../patterns/quorum/index';
-import { toChallengeNode } from '../scenario/cards/in-challenge';
-import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
-import { made, spreadStore } from './testing/draw';
-import { trapOf } from './traps';
+import { spreadStore, tuned } from './testing/draw';
 
 it.each(['aabbcc', 'abcabcabc', 'aaaab', 'aaaa', 'aa--b', '----'])(
   'takes one node of each zone first, and keeps the order of the ring otherwise: %s',
@@ -24,26 +21,12 @@ it.each(['aabbcc', 'abcabcabc', 'aaaab', 'aaaa', 'aa--b', '----'])(
   },
 );
 
-const toOlder = (scenario: Scenario): Scenario => ({
-  ...scenario,
-  nodes: scenario.nodes.map(toChallengeNode),
-});
-
 function errorsWithout(scenario: Scenario, zone: string): number {
   const kills = scenario.nodes.filter((node) => node.zone === zone).map(({ id }) => `1s kill ${id}`);
   return runSystem(scenario, 6, kills).count('requests.failed', 2);
 }
 
-it.each(['a', 'b', 'c'])('keeps every quorum without zone %s, which an older store does not', (zone) => {
+it.each(['a', 'b', 'c'])('keeps every quorum without zone %s, unless it ignores zones', (zone) => {
   expect(errorsWithout(spreadStore(6), zone)).toBe(0);
-  expect(errorsWithout(toOlder(spreadStore(6)), zone)).toBeGreaterThan(0);
-});
-
-it('is offered to an older store where it matters, but not in a challenge', () => {
-  const older = toOlder(spreadStore(6));
-  const finding = trapOf(builtIn, older, 'store');
-  expect(finding?.says).toContain('without regard to zones');
-  expect(finding && errorsWithout(made(finding.fixes[0].edit), 'a')).toBe(0);
-  expect(trapOf(builtIn, older, 'store', true)).toBeUndefined();
-  expect(trapOf(builtIn, toOlder(spreadStore(3)), 'store')).toBeUndefined();
+  expect(errorsWithout(tuned(spreadStore(6), { 'store.zoneAware': false }), zone)).toBeGreaterThan(0);
 });

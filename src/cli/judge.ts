@@ -8,7 +8,6 @@ import { CHALLENGES } from '../challenges/shared/list/index';
 import { closingWords } from '../challenges/shared/means';
 import { RULES, type Challenge, type ChallengeVerdict } from '../challenges/shared/types';
 import { euros, figureWords, PASS_MARK, runWords, spanWords, verdictWords } from '../challenges/shared/words';
-import { challengeParamsOf } from '../scenario/cards/in-challenge';
 import { PALETTE } from '../scenario/cards/palette';
 import { bytesOf } from '../library/bytes';
 import type { Host } from '../library/host';
@@ -68,7 +67,7 @@ function taskLines(challenge: Challenge): string[] {
       'On offer',
       offered.map(
         (part) =>
-          `${part.title}, ${euros(part.price)}: "kind": "${part.kind}", "params": ${JSON.stringify(challengeParamsOf(part))}${freeWords(part.free)}`,
+          `${part.title}, ${euros(part.price)}: "kind": "${part.kind}", "params": ${JSON.stringify(part.params)}${freeWords(part.free)}`,
       ),
     ),
   ];

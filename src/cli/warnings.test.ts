@@ -25,14 +25,3 @@ it('warns of every trap, and not only of the first', async () => {
   expect(err).toContain('db is 2 separate databases');
   expect(err).toContain('The fallback of api covers db');
 });
-
-it('warns once of a cache that starts only partly warm', async () => {
-  const nodes = [
-    { id: 'users', kind: 'traffic-source', params: { to: 'api', keys: 500_000 } },
-    { id: 'api', kind: 'service', params: { data: 'redis db' } },
-    { id: 'redis', kind: 'cache', params: { capacity: 500_000, startsWarm: true } },
-    { id: 'db', kind: 'database' },
-  ];
-  const { err } = await sim('run', fileOf('warm.json', JSON.stringify({ nodes })), '--until', '1s');
-  expect(err.match(/redis starts with only 20,000 of its 500,000 entries.*redis\.warmsAll/g)).toHaveLength(1);
-});

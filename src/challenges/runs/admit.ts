@@ -7,13 +7,14 @@ import type { Model } from '../../kernel/model';
 import { DERIVED_METRICS } from '../../run/metrics/metrics-of';
 import { buildModel, ScenarioProblem } from '../../scenario/model/build';
 import type { Catalogue } from '../../scenario/model/catalogue';
+import { ZONE_LATENCY_MS } from '../../scenario/model/zones';
 import type { Scenario, ScenarioNode } from '../../scenario/system/types';
 import { allNodes, designOf, onNetwork } from '../shared/design';
-import { checkParts } from '../shared/fairness';
+import { canonical, checkParts } from '../shared/fairness';
 import { subjectsOf } from './handled';
 import { brokenRules, wiringProblems } from './rules';
 import { inputsOf, runsOf } from './trials';
-import { WARM_UP_SEC, ZONE_LATENCY_MS, type Admitted, type Challenge } from '../shared/types';
+import { WARM_UP_SEC, type Admitted, type Challenge } from '../shared/types';
 
 /** Each machine is in a zone of the challenge: in the one it names, or else in each in turn. Clients and helpers are in none. */
 function zoned(
@@ -48,9 +49,8 @@ function notesOf(design: Scenario, run: Scenario): string[] {
     design.prices !== undefined && 'Your prices do not count: those of the palette do.',
     design.nodes.some(({ managed }) => managed) &&
       'A challenge has no managed services: each counts as one instance that you host, and can fail.',
-    ['applyTimeMs', 'writeTimeMs'].some((time) =>
-      design.nodes.some(({ params }, i) => params?.[time] !== run.nodes[i].params?.[time]),
-    ) && 'In a challenge, replicas and key-value stores write more slowly than new ones in the builder.',
+    design.nodes.some(({ params }, i) => canonical(params) !== canonical(run.nodes[i].params)) &&
+      'Values that were the defaults of an earlier version do not count: those of this challenge do.',
     isChanged('part') && 'A node counts as the component whose values it has, whatever its field part says.',
     isChanged('zone') && 'Zones that the challenge does not leave to you do not count.',
   ].filter((note) => note !== false);

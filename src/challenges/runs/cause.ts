@@ -25,9 +25,11 @@ function longWait({ model }: Finished, { nodes }: Scenario, dead: readonly Model
   for (const { from, name, to, param } of wiresOf(model)) {
     const gone = to.find((node) => dead.includes(node));
     if (!gone || dead.includes(from) || param === 'takesFrom') continue;
+    const { cacheTimeoutMs, downstreamTimeoutMs, data } = from.params;
+    const isCacheAside = gone.kind.kind === 'cache' && param === 'data' && data !== name;
     const ms =
       nodes[model.nodes.indexOf(from)].callSettings?.[name]?.timeoutMs ??
-      Number(from.params.downstreamTimeoutMs);
+      Number((isCacheAside && cacheTimeoutMs) || downstreamTimeoutMs);
     if (ms === 0 || 2 * ms >= patience)
       return `${from.group} waits ${ms === 0 ? 'for ever' : `${ms.toLocaleString('en')} ms`} for the dead ${gone.id}, and its workers are blocked meanwhile. Shorten its call timeout.`;
   }

@@ -41,7 +41,8 @@ async function pilesOf({ challenges: { links, files }, unread }: CollectedResult
       continue;
     }
     const { mark, name } = read.value;
-    const pile = piles.get(mark);
+    const migrated = known.find(({ formerMark }) => formerMark === mark);
+    const pile = piles.get(mark) ?? (migrated && piles.get(markOf(migrated)));
     const path = pile ? await resultPath(pile.challenge, read.value) : null;
     if (!pile)
       unread.push(

@@ -4,17 +4,17 @@ import { defined, type Kinds } from '../../builder/kinds';
 import { arranged, flowing } from '../../builder/lanes';
 import { drawnLinks } from '../../builder/links';
 import { memberIds } from '../../builder/names';
-import { challengeParamsOf } from '../../scenario/cards/in-challenge';
 import { partById } from '../../scenario/cards/palette';
 import { settle, type Edit } from '../../builder/settle';
+import { ZONE_LATENCY_MS } from '../../scenario/model/zones';
 import { SCENARIO_VERSION, type Scenario, type ScenarioNode } from '../../scenario/system/types';
-import { WARM_UP_SEC, ZONE_LATENCY_MS, type Challenge, type Piece, type Sketch } from './types';
+import { WARM_UP_SEC, type Challenge, type Piece, type Sketch } from './types';
 
 export function nodesOf(name: string, piece: Piece): readonly ScenarioNode[] {
   const { count = 1, spare = 0, callSettings, nodes } = piece;
   const part = partById(piece.part);
   if (nodes || !part) return nodes ?? [];
-  const params = { ...challengeParamsOf(part), ...piece.params };
+  const params = { ...part.params, ...piece.params };
   const node = defined<ScenarioNode>({
     id: name,
     kind: part.kind,

@@ -1,12 +1,12 @@
 /** Checks that a design has the given parts as they were given, and otherwise only parts on offer. */
 import { groupOf } from '../../scenario/cards/cards';
 import { specOf, valuesOf, type Kinds } from '../../builder/kinds';
-import { challengeParamsOf, isEitherWay, toChallengeNode } from '../../scenario/cards/in-challenge';
 import { isListed, PALETTE, partById, type Part } from '../../scenario/cards/palette';
 import { coerceValue } from '../../kernel/shared/params';
 import type { ScenarioNode } from '../../scenario/system/types';
 import { counted } from '../../scenario/text/wording';
 import { allNodes, nodesOf } from './design';
+import { withoutFormerValues } from './former-values';
 import type { Challenge } from './types';
 
 /** The same text for the same data, in whatever order its fields stand. */
@@ -34,7 +34,8 @@ function differences(
   free: readonly string[],
   links: 'all' | 'ports',
 ): string[] {
-  const [own, wanted] = [valuesOf(kinds, node), valuesOf(kinds, pattern)];
+  const own = valuesOf(kinds, withoutFormerValues(node, pattern.params, free));
+  const wanted = valuesOf(kinds, pattern);
   const params = Object.entries(specOf(kinds, node).params).flatMap(([name, spec]) => {
     // An external service is free of charge, so it must not do the work of the design.
     const isLink =
@@ -42,13 +43,8 @@ function differences(
       !spec.isOwnGroup &&
       pattern.part !== 'partner' &&
       (links === 'all' || spec.port !== undefined);
-    if (
-      isLink ||
-      isEitherWay(node.kind, name) ||
-      isListed(free, name) ||
-      coerceValue(spec, own[name]) === coerceValue(spec, wanted[name])
-    )
-      return [];
+    const isAsWanted = coerceValue(spec, own[name]) === coerceValue(spec, wanted[name]);
+    if (isLink || isAsWanted || isListed(free, name)) return [];
     return `${name} must be ${JSON.stringify(wanted[name])}, not ${JSON.stringify(own[name])}`;
   });
   const fields = (['operations', 'routing', 'memoryLimitBytes'] as const)
@@ -60,8 +56,8 @@ function differences(
 
 export function offPalette(kinds: Kinds, node: ScenarioNode, part: Part): string[] {
   const { id, group, at } = node;
-  const pattern = { id, group, at, kind: part.kind, part: part.id, params: challengeParamsOf(part) };
-  return differences(kinds, toChallengeNode(node), pattern, part.free, 'all');
+  const pattern = { id, group, at, kind: part.kind, part: part.id, params: part.params };
+  return differences(kinds, node, pattern, part.free, 'all');
 }
 
 /** The parts on offer, and the routers and helpers that come with them. */
@@ -106,7 +102,13 @@ export function checkParts(kinds: Kinds, challenge: Challenge, drawn: readonly S
   const titles = PALETTE.filter(({ id, family }) => family && offered.includes(id)).map(({ title }) => title);
   const nodes = drawn.map((node): ScenarioNode => {
     const name = groupOf(node);
-    if (name in challenge.given) return { ...node, part: given.find(({ id }) => id === node.id)?.part };
+    if (name in challenge.given) {
+      const pattern = given.find(({ id }) => id === node.id);
+      return {
+        ...withoutFormerValues(node, pattern?.params, challenge.given[name].free),
+        part: pattern?.part,
+      };
+    }
     const part = truePart(kinds, node, offered);
     if (!part || !offered.includes(part.id)) {
       const rest = titles.length > 0 ? `On offer: ${titles.join(', ')}.` : 'No component can be added here.';
@@ -115,7 +117,7 @@ export function checkParts(kinds: Kinds, challenge: Challenge, drawn: readonly S
       const wrong = offPalette(kinds, node, part);
       if (wrong.length > 0) problems.push(`${name} is not the ${part.title} on offer: ${wrong.join('; ')}.`);
     }
-    return toChallengeNode({ ...node, part: part?.id });
+    return { ...withoutFormerValues(node, part?.params, part?.free), part: part?.id };
   });
   return { nodes, problems };
 }

@@ -6,9 +6,12 @@ import { partById } from '../../scenario/cards/palette';
 import type { Checked } from '../../patterns/reading/checked';
 import { describeIssue, NOWHERE, outlawProblem } from '../../scenario/formats/checking';
 import { notOpened, readJsonFile } from '../../scenario/formats/file';
+import { digitsOf } from '../../scenario/formats/revision';
 import { LIMITS } from '../../scenario/formats/scenarios/schema';
 import { parseInput } from '../../scenario/text/read-input';
 import { allNodes, nodesOf, sketchOf, withGiven } from './design';
+import { canonical } from './fairness';
+import { migrateChallenge } from './migration';
 import { challengeForm } from './schema';
 import { CHALLENGE_VERSION, type Challenge, type Sketch } from './types';
 
@@ -75,17 +78,21 @@ function* mistakesOf(challenge: Challenge): Generator<Mistake> {
   }
 }
 
+export const digitsOfChallenge = (challenge: Challenge): string =>
+  digitsOf(canonical({ ...challenge, reference: undefined, formerMark: undefined }));
+
 export function checkChallenge(content: unknown, whereabouts = NOWHERE): Checked<Challenge> {
   const refused = (problem: string): Checked<never> => ({ ok: false, problem });
   if (v.is(v.object({ nodes: v.array(v.unknown()) }), content))
     return refused('it is a scenario, and no challenge.');
   const read = v.safeParse(challengeForm, content, { abortEarly: true });
   if (!read.success) return refused(describeIssue(read.issues[0], 'challenge', whereabouts));
-  const { designs, ...fields } = read.output;
+  const { designs, version, ...fields } = read.output;
   delete fields.faultline;
-  delete fields.version;
   const whole = designs?.find(({ is }) => is === 'reference')?.scenario.nodes;
-  const value = defined({ ...fields, reference: fields.reference ?? (whole && sketchOf(whole)) });
+  const stored = defined({ ...fields, reference: fields.reference ?? (whole && sketchOf(whole)) });
+  const value = migrateChallenge(stored, version);
+  if (digitsOfChallenge(value) !== digitsOfChallenge(stored)) value.formerMark = digitsOfChallenge(stored);
   for (const [path, says] of mistakesOf(value))
     return refused(`${path.join('.')} of the challenge ${says}${whereabouts(path)}.`);
   const outlaw = outlawProblem(content, 'challenge', whereabouts);
@@ -100,7 +107,7 @@ export function readChallenge(name: string, bytes: Uint8Array): Checked<Challeng
   return read.ok ? read : notOpened(name, read.problem);
 }
 
-export const writeChallenge = (challenge: Challenge): object => ({
+export const writeChallenge = ({ formerMark: _, ...challenge }: Challenge): object => ({
   faultline: 'challenge',
   version: CHALLENGE_VERSION,
   ...challenge,

@@ -2,7 +2,6 @@
 import { cardsOf } from '../../scenario/cards/cards';
 import { specOf, valuesOf, type Kinds } from '../../builder/kinds';
 import { drawnLinks, usedCards } from '../../builder/links';
-import { challengeParamsOf } from '../../scenario/cards/in-challenge';
 import { isListed, partOf } from '../../scenario/cards/palette';
 import { isRelevant } from '../../kernel/shared/params';
 import type { Scenario, ScenarioNode } from '../../scenario/system/types';
@@ -17,7 +16,7 @@ function settingsOf(kinds: Kinds, { given }: Challenge, node: ScenarioNode): str
   const part = partOf(node);
   const first = allNodes(given).find(({ id }) => id === node.id) ?? {
     ...node,
-    params: part && challengeParamsOf(part),
+    params: part?.params,
   };
   const [own, before, specs] = [valuesOf(kinds, node), valuesOf(kinds, first), specOf(kinds, node).params];
   const free = given[node.group ?? node.id] as Challenge['given'][string] | undefined;

@@ -4,12 +4,10 @@ import type { Checked } from '../../patterns/reading/checked';
 import { textOf, wholeBetween } from '../../scenario/formats/checking';
 import { NAME_LENGTH, oneLine, RESULT_VERSION } from '../../scenario/formats/results/guide-result';
 import type { Packed } from '../../scenario/formats/results/result-links';
-import { digitsOf } from '../../scenario/formats/revision';
 import { checkScenario } from '../../scenario/formats/scenarios/schema';
 import { DAMAGED, seal, unseal } from '../../scenario/formats/seal';
 import type { Scenario } from '../../scenario/system/types';
-import { canonical } from './fairness';
-import { checkChallenge, writeChallenge } from './file';
+import { checkChallenge, digitsOfChallenge, writeChallenge } from './file';
 import { CHALLENGES } from './list/index';
 import { CHALLENGE_VERSION, type Challenge } from './types';
 
@@ -23,7 +21,7 @@ export interface DesignResult {
 
 /** The name of a challenge in results and in the browser: the id of one of ours, or digits that any change alters. */
 export const markOf = (challenge: Challenge): string =>
-  CHALLENGES.includes(challenge) ? challenge.id : digitsOf(canonical({ ...challenge, reference: undefined }));
+  CHALLENGES.includes(challenge) ? challenge.id : digitsOfChallenge(challenge);
 
 export async function challengePath(challenge: Challenge): Promise<string> {
   return `/challenges/${CHALLENGES.includes(challenge) ? challenge.id : `g/${await seal(CHALLENGE_VERSION, writeChallenge(challenge))}`}`;

@@ -64,7 +64,10 @@ interface Written extends Challenge {
 export const challengeForm: v.GenericSchema<unknown, Written> = v.strictObject({
   faultline: v.optional(v.literal('challenge', 'must be "challenge"')),
   version: v.optional(
-    v.literal(CHALLENGE_VERSION, `must be ${CHALLENGE_VERSION}, the only version that this Faultline reads`),
+    v.picklist(
+      [1, CHALLENGE_VERSION],
+      `must be 1 or ${CHALLENGE_VERSION}, the versions that this Faultline reads`,
+    ),
   ),
   id: v.optional(idText, 'own'),
   title,

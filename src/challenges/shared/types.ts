@@ -2,12 +2,11 @@
 import type { ParamValues } from '../../kernel/shared/params';
 import type { Scenario, ScenarioNode } from '../../scenario/system/types';
 
-export const CHALLENGE_VERSION = 1;
+export const CHALLENGE_VERSION = 2;
 /** A design is run with the seeds from 1 to this one, and may fail in one of them. */
 export const SEEDS = 30;
 export const SPARED_SEEDS = 1;
 export const WARM_UP_SEC = 3;
-export const ZONE_LATENCY_MS = 1;
 
 export const RULES = {
   stored: 'Reads and writes reach a store',
@@ -66,6 +65,8 @@ export interface Target {
 }
 
 export interface Challenge {
+  /** Its mark before it was migrated, by which older results and drafts name it. It is never read from a file. */
+  formerMark?: string;
   id: string;
   title: string;
   /** The situation, and what to do about it. */

@@ -114,28 +114,25 @@ it.each(['database', 'replica', 'shard', 'key-value'])('a drawing with a %s is a
   const { scenario, problems, broken, notes } = admit(builtIn, oneDown, design);
   expect([problems, broken]).toEqual([[], {}]);
   // Outside a challenge, a new balancer is a managed service.
-  const isSlower = store === 'replica' || store === 'key-value';
-  expect(notes).toEqual([
-    expect.stringMatching(/^A challenge has no managed services/),
-    ...(isSlower ? [expect.stringContaining('write more slowly') as string] : []),
-  ]);
+  expect(notes).toEqual([expect.stringMatching(/^A challenge has no managed services/)]);
   const fitting = fitToChallenge(oneDown, design);
   expect(admit(builtIn, oneDown, fitting)).toEqual({ scenario, problems, broken, notes: [] });
 });
 
 it.each([
   ['replica', 'applyTimeMs', 5],
-  ['replica', 'shipEntries', 200],
+  ['replica', 'shipEveryMs', 200],
   ['key-value', 'writeTimeMs', 2],
-])('a challenge keeps a %s at its %s of %i, however it is drawn', (part, param, value) => {
+])('a %s with the %s of version 1, %i, is judged like a new one', (part, param, value) => {
   const memberOf = ({ nodes }: Scenario): ScenarioNode => nodes.filter((node) => node.part === part)[0];
   const valueIn = (design: Scenario) => valuesOf(builtIn, memberOf(design))[param];
   const fresh = done(add(builtIn, drawn(oneDown, {}), part, 'added'));
+  const admitWith = (own: number) =>
+    admit(builtIn, oneDown, edited(memberOf(fresh).id, { params: { [param]: own } }, fresh));
   expect(valueIn(fresh)).not.toBe(value);
-  expect(valueIn(admit(builtIn, oneDown, fresh).scenario)).toBe(value);
-  expect(valueIn(drawn(oneDown, { added: { part, count: 3 } }))).toBe(value);
-  const tuned = edited(memberOf(fresh).id, { params: { [param]: 1 } }, fresh);
-  expect(admit(builtIn, oneDown, tuned).problems.join()).toContain(`${param} must be ${value}, not 1`);
+  expect(valueIn(admitWith(value).scenario)).toBe(valueIn(fresh));
+  expect(admitWith(value).problems).toEqual(admit(builtIn, oneDown, fresh).problems);
+  expect(admitWith(1).problems.join()).toContain(`${param} must be ${String(valueIn(fresh))}, not 1`);
 });
 
 it.each([

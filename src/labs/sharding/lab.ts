@@ -50,7 +50,8 @@ export const lab: Lab = {
         id: 'planner',
         kind: 'shard-planner',
         at: [340, 672],
-        params: { shards: 'shards', keys: KEYS, lookupTimeMs: 2, rebalances: true },
+        // The lab begins with ranges, which its other variants improve on.
+        params: { shards: 'shards', scheme: 'range', keys: KEYS, lookupTimeMs: 2, rebalances: true },
       },
       ...shards,
     ],

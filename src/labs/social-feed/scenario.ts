@@ -58,6 +58,8 @@ const nodes: ScenarioNode[] = [
     ...QUICK,
     showsRate: true,
     data: 'cache accounts',
+    // A round trip takes 100 ms here, so that it can be watched.
+    cacheTimeoutMs: 300,
     downstreamTimeoutMs: 300,
   }),
   { id: 'cache', kind: 'cache', at: [0, 1500], params: { capacity: 60 } },

@@ -23,7 +23,7 @@ export function estimates(): string[] {
 
 Add up these times along a request's path:
 
-- The client's round trip takes ${outerMs} ms, and each inner call ${innerMs} ms. A router or key-value store adds one more call. \`"zoneLatencyMs":1\` beside \`nodes\` adds 1 ms each way between zones.
+- The client's round trip takes ${outerMs} ms, and each inner call ${innerMs} ms. A router or key-value store adds one more call. A link between zones takes 1 ms more each way (\`zoneLatencyMs\`).
 - Work takes \`serviceTimeMs\`, or a database's \`writeTimeMs\`. Replicas and shards have no separate write time. Times are exponential, so p99 is 4.6 times the mean.
 - A cache or CDN takes ${value('cache', 'lookupTimeMs')} ms, and a queue ${value('queue', 'storeTimeMs')} ms. Balancers, gateways and topics take no time. A miss calls the cache, the store, and the cache again.
 - With \`"waitsFor":"some"\`, a write waits up to \`shipEveryMs\` for a replica. Set that to 0 for synchronous replication.

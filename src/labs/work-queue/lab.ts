@@ -48,7 +48,7 @@ export const lab: Lab = {
         id: 'autoscaler',
         kind: 'autoscaler',
         at: [300, 504],
-        params: { queue: 'queue', group: 'consumers', min: 3, extra: 3, backlogEach: 15 },
+        params: { rule: 'backlog', queue: 'queue', group: 'consumers', min: 3, extra: 3, backlogEach: 15 },
       },
       ...consumers,
       {

@@ -1,7 +1,6 @@
 /** The components that the builder offers. Prices are round numbers for teaching, in € a month for each instance. */
 import type { ParamValues } from '../../kernel/shared/params';
 import type { ScenarioNode } from '../system/types';
-import { NEWER } from './newer';
 import { standsFor } from './stands-for';
 
 export const PART_FAMILIES = ['Traffic', 'Services', 'Data', 'Messages'] as const;
@@ -14,6 +13,7 @@ export interface Part {
   family?: (typeof PART_FAMILIES)[number];
   kind: string;
   price: number;
+  /** Its sizes, times and load. All behaviour is the default of its kind, so a written file runs alike. */
   params: Readonly<ParamValues>;
   /** The parameters that a challenge leaves free. `retry*` stands for all that begin so. */
   free: readonly string[];
@@ -36,9 +36,6 @@ export interface Part {
 
 const list = (words: string): string[] => words.split(' ');
 
-const { skipsDead, outlivesWitness, spread, returnsAtOnce, dropsCancelled, warmsAll } = NEWER;
-const SHIPPING = { shipEveryMs: 200, shipEntries: NEWER.shipEntries, applyTimeMs: NEWER.applyTimeMs };
-
 /** A database with replicas or shards has one switch for each of these, which also sets it for its router. */
 export const OF_WHOLE_CARD = ['dropsLate', 'dropsCancelled'];
 
@@ -55,7 +52,7 @@ const SERVICE = {
   family: 'Services',
   kind: 'service',
   free: list(
-    'queueCapacity discipline patienceMs dropsLate sheds adaptive downstreamTimeoutMs fallback optional retry* breaker* bulkhead* deadline*',
+    'queueCapacity discipline patienceMs dropsLate sheds adaptive downstreamTimeoutMs cacheTimeoutMs fallback optional retry* breaker* bulkhead* deadline*',
   ),
   main: list('workers serviceTimeMs queueCapacity downstreamTimeoutMs cores retry breaker fallback sheds'),
 } as const;
@@ -75,7 +72,7 @@ export const PALETTE: readonly Part[] = [
     title: 'Clients',
     name: 'clients',
     help: 'Your users. They send reads and writes.',
-    params: { ratePerSec: 60, keys: 2000, writeRatio: 0.05, timeoutMs: 2000, triesOthers: true, skipsDead },
+    params: { ratePerSec: 60, keys: 2000, writeRatio: 0.05 },
   },
   {
     id: 'balancer',
@@ -87,7 +84,7 @@ export const PALETTE: readonly Part[] = [
     hosting: 'managed',
     price: 25,
     rank: 3,
-    params: { dropsCancelled },
+    params: {},
     free: list('strategy serverTimeoutMs redispatch probe* unhealthyThreshold ejection'),
     main: list('strategy serverTimeoutMs redispatch probes ejection canary canaryRatio'),
   },
@@ -101,7 +98,7 @@ export const PALETTE: readonly Part[] = [
     hosting: 'managed',
     price: 20,
     rank: 1,
-    params: { capacity: 1000, ttlMs: 60000, spread, skipsDead, warmsAll, dropsCancelled },
+    params: { capacity: 1000, ttlMs: 60000 },
     free: list('ttlMs onWrite'),
     main: list('capacity ttlMs onWrite startsWarm'),
   },
@@ -115,7 +112,7 @@ export const PALETTE: readonly Part[] = [
     hosting: 'self-hosted',
     price: 10,
     rank: 2,
-    params: { scope: 'alone', limiterLimit: 20, skipsDead, dropsCancelled },
+    params: { scope: 'alone', limiterLimit: 20 },
     free: list('limiter* limitPer'),
     main: list('limiterLimit limiterWindowMs limitPer limiterAlgorithm'),
   },
@@ -129,7 +126,7 @@ export const PALETTE: readonly Part[] = [
     hosting: 'managed',
     price: 30,
     rank: 2,
-    params: { skipsDead, dropsCancelled },
+    params: {},
     free: list('timeoutMs address* retry* breaker*'),
     main: list('timeoutMs addressLimit retry breaker'),
   },
@@ -139,16 +136,7 @@ export const PALETTE: readonly Part[] = [
     title: 'Scheduled job',
     name: 'job',
     help: 'Sends writes at fixed intervals.',
-    params: {
-      ratePerSec: 1,
-      arrivals: 'even',
-      clients: 1,
-      keys: 2000,
-      writeRatio: 1,
-      timeoutMs: 10000,
-      triesOthers: true,
-      skipsDead,
-    },
+    params: { ratePerSec: 1, arrivals: 'even', clients: 1, keys: 2000, writeRatio: 1 },
   },
   {
     ...SERVICE,
@@ -158,7 +146,7 @@ export const PALETTE: readonly Part[] = [
     help: 'Processes each request, and calls its dependencies.',
     price: 40,
     rank: 4,
-    params: { workers: 4, serviceTimeMs: 30, queueCapacity: 40, skipsDead },
+    params: { workers: 4, serviceTimeMs: 30, queueCapacity: 40 },
   },
   {
     ...SERVICE,
@@ -169,7 +157,7 @@ export const PALETTE: readonly Part[] = [
     price: 30,
     rank: 6,
     isFed: true,
-    params: { workers: 8, serviceTimeMs: 5, skipsDead },
+    params: { workers: 8, serviceTimeMs: 5 },
     free: [...SERVICE.free, 'sharesTopics'],
     main: [...SERVICE.main, 'sharesTopics'],
   },
@@ -181,7 +169,7 @@ export const PALETTE: readonly Part[] = [
     help: 'A third-party service, such as a bank.',
     price: 0,
     rank: 5,
-    params: { workers: 64, serviceTimeMs: 20, queueCapacity: 100, skipsDead },
+    params: { workers: 64, serviceTimeMs: 20, queueCapacity: 100 },
     free: [],
     main: list('workers serviceTimeMs queueCapacity failureRatio'),
   },
@@ -194,7 +182,7 @@ export const PALETTE: readonly Part[] = [
     price: 30,
     rank: 6,
     isFed: true,
-    params: { workers: 64, serviceTimeMs: 2, queueCapacity: 1000, skipsDead },
+    params: { workers: 64, serviceTimeMs: 2, queueCapacity: 1000 },
   },
   {
     id: 'autoscaler',
@@ -205,7 +193,7 @@ export const PALETTE: readonly Part[] = [
     kind: 'autoscaler',
     price: 0,
     rank: 0,
-    params: { rule: 'utilisation', bootMs: 1000 },
+    params: { bootMs: 1000 },
     free: list('min extra target averageMs lookEveryMs coolDownMs'),
     main: list('min extra target bootMs lookEveryMs averageMs coolDownMs'),
   },
@@ -216,7 +204,7 @@ export const PALETTE: readonly Part[] = [
     name: 'db',
     help: 'Stores the data on one server.',
     price: 165,
-    params: { workers: 4, serviceTimeMs: 20, writeTimeMs: 30, queueCapacity: 100, dropsCancelled },
+    params: { workers: 4, serviceTimeMs: 20, writeTimeMs: 30, queueCapacity: 100 },
     free: list('queueCapacity dropsLate spareTimeMs'),
     main: [...STORE.main, 'dropsLate'],
   },
@@ -229,7 +217,7 @@ export const PALETTE: readonly Part[] = [
     kind: 'cache',
     price: 50,
     rank: 5,
-    params: { capacity: 1000, ttlMs: 60000, skipsDead, warmsAll },
+    params: { capacity: 1000, ttlMs: 60000 },
     free: list('ttl* policy standby'),
     main: list('capacity ttlMs policy startsWarm standby'),
   },
@@ -243,7 +231,7 @@ export const PALETTE: readonly Part[] = [
     price: 165,
     count: 3,
     unit: ['replica', 'replicas'],
-    params: { workers: 4, serviceTimeMs: 30, ...SHIPPING, outlivesWitness, dropsCancelled },
+    params: { workers: 4, serviceTimeMs: 30 },
     free: list('waitsFor waitsForCount fallsBackMs dropsLate spareTimeMs'),
     main: list('workers serviceTimeMs waitsFor waitsForCount dropsLate'),
     trio: { router: 'replica-router', helper: 'witness', members: 'replicas', back: 'witness' },
@@ -255,7 +243,6 @@ export const PALETTE: readonly Part[] = [
     name: 'router',
     help: 'Sends writes to the primary.',
     kind: 'replica-router',
-    params: { skipsDead, dropsCancelled },
     free: list('readsFrom ownWrites timeoutMs dropsLate'),
     main: list('readsFrom timeoutMs'),
   },
@@ -279,7 +266,7 @@ export const PALETTE: readonly Part[] = [
     price: 165,
     count: 3,
     unit: ['shard', 'shards'],
-    params: { workers: 4, serviceTimeMs: 30, queueCapacity: 100, dropsCancelled },
+    params: { workers: 4, serviceTimeMs: 30, queueCapacity: 100 },
     free: list('dropsLate spareTimeMs'),
     main: [...STORE.main.filter((param) => param !== 'writeTimeMs'), 'dropsLate'],
     trio: { router: 'shard-router', helper: 'shard-planner', members: 'shards', back: 'planner' },
@@ -291,7 +278,6 @@ export const PALETTE: readonly Part[] = [
     name: 'router',
     help: 'Finds the shard of a key.',
     kind: 'shard-router',
-    params: { dropsCancelled },
     free: ['dropsLate'],
     main: ['shardTimeoutMs'],
   },
@@ -302,7 +288,6 @@ export const PALETTE: readonly Part[] = [
     name: 'planner',
     help: 'Moves keys between shards.',
     kind: 'shard-planner',
-    params: { scheme: 'hash', keys: 4000 },
     free: list('scheme splitsAbove'),
     main: ['scheme'],
   },
@@ -315,7 +300,7 @@ export const PALETTE: readonly Part[] = [
     kind: 'quorum-node',
     price: 60,
     count: 3,
-    params: { replicaTimeoutMs: 100, writeTimeMs: 0.1, zoneAware: NEWER.zoneAware },
+    params: {},
     free: list('readLevel writeLevel replicaTimeoutMs handoff'),
     main: list('replicas readLevel writeLevel writeTimeMs replicaTimeoutMs zoneAware'),
   },
@@ -327,7 +312,7 @@ export const PALETTE: readonly Part[] = [
     hosting: 'managed',
     help: 'Stores files: high latency, but high concurrency.',
     price: 20,
-    params: { workers: 200, serviceTimeMs: 40, writeTimeMs: 40, dropsCancelled },
+    params: { workers: 200, serviceTimeMs: 40, writeTimeMs: 40 },
     main: list('workers serviceTimeMs writeTimeMs answerKb'),
   },
   {
@@ -337,7 +322,7 @@ export const PALETTE: readonly Part[] = [
     name: 'search',
     help: 'A store with quick reads and slow writes.',
     price: 90,
-    params: { workers: 8, serviceTimeMs: 15, writeTimeMs: 80, queueCapacity: 200, dropsCancelled },
+    params: { workers: 8, serviceTimeMs: 15, writeTimeMs: 80, queueCapacity: 200 },
   },
   {
     id: 'queue',
@@ -349,7 +334,7 @@ export const PALETTE: readonly Part[] = [
     hosting: 'self-hosted',
     price: 25,
     rank: 5,
-    params: { visibilityTimeoutMs: 5000, returnsAtOnce },
+    params: {},
     free: list('delivery visibilityTimeoutMs maxAttempts backoffMs memoryOnly standby'),
     main: list('delivery visibilityTimeoutMs maxAttempts memoryOnly standby'),
   },

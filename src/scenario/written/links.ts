@@ -1,6 +1,7 @@
 /** The links of a written scenario: those that name groups, and those that it leaves out. */
 import { applyKnobs } from '../model/build';
 import type { Catalogue } from '../model/catalogue';
+import { ZONE_LATENCY_MS } from '../model/zones';
 import { LIMITS, linkForm } from '../formats/scenarios/schema';
 import { membersByName, pairsOf, type Pair } from '../formats/scenarios/short-form';
 import type { Scenario, ScenarioLink, ScenarioNode } from '../system/types';
@@ -77,10 +78,13 @@ export function withAllLinks(catalogue: Catalogue, scenario: Scenario, hasDefaul
   const clients = new Set(
     scenario.nodes.filter(({ kind }) => catalogue.kind(kind)?.isSource).map(({ id }) => id),
   );
-  const links = applyKnobs(catalogue, scenario, {}).links.map((link) => ({
+  const stated = applyKnobs(catalogue, scenario, {}).links;
+  const links = stated.map((link) => ({
     ...link,
     latencyMs:
       link.latencyMs ?? delayMs[link.between.some((id) => clients.has(id)) ? 'fromClients' : 'inside'],
   }));
-  return { ...scenario, links };
+  const leavesDelaysOut = hasDefaultDelays && stated.some(({ latencyMs }) => latencyMs === undefined);
+  const hasZones = scenario.nodes.some(({ zone }) => zone);
+  return { ...(leavesDelaysOut && hasZones && { zoneLatencyMs: ZONE_LATENCY_MS }), ...scenario, links };
 }

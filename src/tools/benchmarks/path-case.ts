@@ -10,19 +10,17 @@ import { processorMs } from './processor';
 const WARM_UP_US = 2 * US_PER_S;
 const SEGMENT_US = 2 * US_PER_S;
 
-const skipsDead = true;
-const dropsCancelled = true;
-const CLIENTS = { ratePerSec: 10_000, keys: 1_000_000, writeRatio: 0.05, timeoutMs: 2000, triesOthers: true };
-const SERVICE = { workers: 200, cores: 4, serviceTimeMs: 8, queueCapacity: 200, skipsDead };
-const CACHE = { capacity: 500_000, ttlMs: 300_000, startsWarm: true, skipsDead };
-const REPLICA = { workers: 32, serviceTimeMs: 4, shipEveryMs: 200, outlivesWitness: true, dropsCancelled };
+const CLIENTS = { ratePerSec: 10_000, keys: 1_000_000, writeRatio: 0.05, timeoutMs: 2000 };
+const SERVICE = { workers: 200, cores: 4, serviceTimeMs: 8, queueCapacity: 200 };
+const CACHE = { capacity: 500_000, ttlMs: 300_000, startsWarm: true };
+const REPLICA = { workers: 32, serviceTimeMs: 4, shipEveryMs: 200 };
 
 const nodes = [
-  { id: 'users', kind: 'traffic-source', params: { ...CLIENTS, skipsDead, to: 'lb' } },
+  { id: 'users', kind: 'traffic-source', params: { ...CLIENTS, to: 'lb' } },
   { id: 'lb', kind: 'balancer', count: 3, params: { servers: 'api' } },
   { id: 'api', kind: 'service', count: 40, params: { ...SERVICE, data: 'redis pg' } },
   { id: 'redis', kind: 'cache', count: 3, params: CACHE },
-  { id: 'pg', kind: 'replica-router', params: { skipsDead, dropsCancelled, replicas: 'pg-r' } },
+  { id: 'pg', kind: 'replica-router', params: { replicas: 'pg-r' } },
   { id: 'pg-r', kind: 'replica', count: 3, params: { ...REPLICA, witness: 'pg-w' } },
   { id: 'pg-w', kind: 'failover-witness', params: { replicas: 'pg-r' } },
 ];

@@ -117,8 +117,7 @@ function CountStepper({ card: { name, count } }: { card: DrawnCard }) {
   const step = (by: number) => (): void => {
     const edit = setCount(kinds, builder.scenario, name, count + by);
     // The new count may be a mistake. Selecting the card opens its settings, which explain that and offer fixes.
-    if (tryEdit(builder, edit) && edit.ok && trapOf(kinds, edit.value, name, builder.limits !== undefined))
-      select(name);
+    if (tryEdit(builder, edit) && edit.ok && trapOf(kinds, edit.value, name)) select(name);
   };
   return (
     <span className={styles.stepper}>

@@ -168,7 +168,9 @@ function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; 
   const caller = cardOf(scenario, link.from)?.front;
   const callerParams = caller ? valuesOf(kinds, caller) : {};
   const defaults = {
-    timeoutMs: callerParams.downstreamTimeout ? callerParams.downstreamTimeoutMs : 'none',
+    timeoutMs:
+      (optional === 'always' && callerParams.cacheTimeoutMs) ||
+      (callerParams.downstreamTimeout ? callerParams.downstreamTimeoutMs : 'none'),
     attempts: callerParams.retry ? callerParams.retryAttempts : 1,
     connections: 'shared',
   };

@@ -91,7 +91,7 @@ function CardSettings({ card }: { card: DrawnCard }) {
   const { scenario, limits, apply } = builder;
   const { name, front, part, count } = card;
   const [, pluralUnit] = unitOf(part);
-  const pitfall = trapOf(kinds, scenario, name, limits !== undefined);
+  const pitfall = trapOf(kinds, scenario, name);
   const setName = (text: string): string | null => {
     const newName = text.replace(/\s+/g, '-');
     const rejection = apply(rename(kinds, scenario, name, newName));

@@ -57,8 +57,8 @@ export interface RunOutcome {
 }
 
 export function StatusLine({ outcome }: { outcome: RunOutcome | undefined }) {
-  const { scenario, limits } = useBuilder();
-  const finding = useMemo(() => check(kinds, scenario, limits !== undefined), [scenario, limits]);
+  const { scenario } = useBuilder();
+  const finding = useMemo(() => check(kinds, scenario), [scenario]);
   const { message: editMessage, linking } = useInteraction();
   const hasLinkTarget = linking && cardsOf(scenario).some((card) => canLinkTo(scenario, linking, card));
   const mergeText =

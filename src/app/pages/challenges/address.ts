@@ -35,7 +35,7 @@ export async function parseChallengeRoute(path: string): Promise<Checked<Challen
     CHALLENGES.find(({ id }, i) => id === challengeId || String(i + 1) === challengeId);
   if (!challenge)
     return reject(`there is no challenge called “${challengeId.slice(0, 40)}”. Pick one from the list.`);
-  if (submitted && challengeId !== markOf(challenge))
+  if (submitted && ![markOf(challenge), challenge.formerMark].includes(challengeId))
     return reject('its design belongs to another challenge.');
   const guest = submitted?.value ?? (path.endsWith('/reference') && challenge.reference ? 'reference' : null);
   return { ok: true, value: { challenge, home: await challengePath(challenge), guest } };

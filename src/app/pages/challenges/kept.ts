@@ -17,6 +17,11 @@ import {
 const STORAGE_FORMAT: StorageFormat = { subject: 'design', version: 1, migrations: {} };
 const storageKeyOf = (challenge: Challenge): string => `faultline.challenge.${markOf(challenge)}`;
 
+const loadStoredFields = (challenge: Challenge) => ({
+  ...(challenge.formerMark && loadFields(`faultline.challenge.${challenge.formerMark}`, STORAGE_FORMAT)),
+  ...loadFields(storageKeyOf(challenge), STORAGE_FORMAT),
+});
+
 interface ChallengeProgress {
   design: Scenario | null;
   /** The number of hints that are shown. */
@@ -26,7 +31,7 @@ interface ChallengeProgress {
 }
 
 export function loadChallengeProgress(challenge: Challenge): ChallengeProgress {
-  const { design, hints, best } = loadFields(storageKeyOf(challenge), STORAGE_FORMAT);
+  const { design, hints, best } = loadStoredFields(challenge);
   const checked = checkScenario(design);
   return {
     design: checked.ok ? checked.value : null,
@@ -36,8 +41,7 @@ export function loadChallengeProgress(challenge: Challenge): ChallengeProgress {
 }
 
 export function saveChallengeProgress(challenge: Challenge, change: Partial<ChallengeProgress>): void {
-  const storageKey = storageKeyOf(challenge);
-  saveFields(storageKey, STORAGE_FORMAT, { ...loadFields(storageKey, STORAGE_FORMAT), ...change });
+  saveFields(storageKeyOf(challenge), STORAGE_FORMAT, { ...loadStoredFields(challenge), ...change });
 }
 
 /**

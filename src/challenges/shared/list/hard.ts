@@ -153,7 +153,8 @@ export const HARD: readonly Challenge[] = [
       copy: {
         part: 'replica',
         count: 3,
-        params: { witness: 'witness' },
+        // The replicas lag, so that a crash of the primary finds writes that only it has.
+        params: { witness: 'witness', shipEveryMs: 200 },
         free: ['waitsFor', 'waitsForCount', 'fallsBackMs'],
       },
       witness: { part: 'witness', params: { replicas: 'copy' } },

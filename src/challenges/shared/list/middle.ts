@@ -132,7 +132,8 @@ export const MIDDLE: readonly Challenge[] = [
       db: {
         part: 'key-value',
         count: 5,
-        params: { replicas: 5, readLevel: 'one', writeLevel: 'one' },
+        // A server without a quorum must give up before its clients do, or they cannot try another.
+        params: { replicas: 5, readLevel: 'one', writeLevel: 'one', replicaTimeoutMs: 100 },
         free: ['readLevel', 'writeLevel'],
       },
     },

@@ -15,6 +15,7 @@ import type { ServiceContext } from '../../serving/service/context';
 import type { ScalerContext, ScalerState } from './index';
 import { network } from './detail-network';
 import { againstTarget, fleet, percent } from './detail-target';
+import { scalesByBacklog } from './params';
 
 type Scaler = Seen<ScalerState, ScalerContext['params']>;
 
@@ -52,7 +53,7 @@ function signals(seen: Scaler): Slots {
   const servers = named(params.group).filter(
     (one) => one.up && one.kind === SERVICE && Number(one.params.cores) > 0,
   );
-  if (params.rule === 'backlog') {
+  if (scalesByBacklog(params)) {
     const slots: Slot[] = [
       { id: 'load', title: 'backlog', value: String(state.backlog), state: 'held' },
       { id: 'wanted', title: 'desired', value: String(state.wanted), state: 'held' },

@@ -1,9 +1,10 @@
 import { withDisplay, type NodeSummary } from '../../display/index';
 import { kind, type ScalerState, type ScalerContext } from './index';
+import { scalesByBacklog } from './params';
 
 function summary(state: ScalerState, params: ScalerContext['params']): NodeSummary {
   const { backlog, wanted, present, coming, retiring } = state;
-  const byBacklog = params.rule === 'backlog';
+  const byBacklog = scalesByBacklog(params);
   const word = byBacklog ? 'consumer' : 'server';
   return {
     headline: {
@@ -27,7 +28,7 @@ export const displayed = withDisplay(kind, {
   glyph: 'balancer',
   summary,
   inspect: ({ backlog, utilisation, wanted, present, coming, retiring, waits }: ScalerState, params) => ({
-    ...(params.rule === 'backlog' ? { backlog } : { utilisation }),
+    ...(scalesByBacklog(params) ? { backlog } : { utilisation }),
     wanted,
     present,
     coming: [...coming],

@@ -18,7 +18,7 @@ import type { Depth, FleetMessages, LoadAnswer, ServerMessages, StoreMessages } 
 import { timeout } from '../../toolkit/traits/timeout';
 import { every } from '../../toolkit/traits/every';
 import { AUTOSCALER } from '../kinds';
-import { autoscalerParams } from './params';
+import { autoscalerParams, scalesByBacklog } from './params';
 
 type ScalerMessages = FleetMessages & ServerMessages & StoreMessages;
 export type ScalerContext = Context<typeof autoscalerParams, ScalerMessages>;
@@ -86,8 +86,8 @@ function boundsOf(ctx: ScalerContext): ScalingBounds {
 }
 
 /** The node that it asks, and that knows when a server has finished its work. */
-function askedOf({ rule, queue, balancer }: ScalerContext['params']): string {
-  return rule === 'backlog' ? queue : balancer;
+function askedOf(params: ScalerContext['params']): string {
+  return scalesByBacklog(params) ? params.queue : params.balancer;
 }
 
 const LOOK = { policies: 'depth', control: true };
@@ -110,10 +110,10 @@ function probeMembers(ctx: ScalerContext, state: ScalerState): void {
 }
 
 function look(ctx: ScalerContext, state: ScalerState): void {
-  const { rule, balancer, on } = ctx.params;
+  const { balancer, on } = ctx.params;
   if (!on) ctx.gauge('utilisation', NaN);
-  else if (rule === 'utilisation' && balancer === '') probeMembers(ctx, state);
-  else ctx.call(askedOf(ctx.params), rule === 'backlog' ? 'depth' : 'load', null, LOOK);
+  else if (!scalesByBacklog(ctx.params) && balancer === '') probeMembers(ctx, state);
+  else ctx.call(askedOf(ctx.params), scalesByBacklog(ctx.params) ? 'depth' : 'load', null, LOOK);
 }
 
 function onStart(ctx: ScalerContext, state: ScalerState): void {
@@ -210,7 +210,7 @@ function judge(ctx: ScalerContext, state: ScalerState): void {
 function waitsToAdd({ params }: ScalerContext, { waits, retiring }: ScalerState): boolean {
   if (params.addWaitMs >= 0) return waits.add > 0;
   // [AS6] What was measured lately is what was before the last change. A backlog is there to be counted.
-  return params.rule === 'utilisation' && (waits.cool > 0 || retiring !== '');
+  return !scalesByBacklog(params) && (waits.cool > 0 || retiring !== '');
 }
 
 function waitsToRemove({ params }: ScalerContext, { waits, retiring }: ScalerState): boolean {
@@ -219,7 +219,7 @@ function waitsToRemove({ params }: ScalerContext, { waits, retiring }: ScalerSta
 
 /** The measured values, for the log. */
 function reasonOf({ params, nowUs }: ScalerContext, { backlog, utilisation, looks }: ScalerState): string {
-  if (params.rule === 'backlog') return `backlog ${backlog}`;
+  if (scalesByBacklog(params)) return `backlog ${backlog}`;
   if (looks.at(-1)?.atUs !== nowUs) return 'no server reports its load';
   return `servers ${Math.round(utilisation * 100)} % busy`;
 }

@@ -1,14 +1,18 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
 
 const on = { param: 'on', is: [true] };
-const byBacklog = { param: 'rule', is: ['backlog'] };
-const byUtilisation = { param: 'rule', is: ['utilisation'] };
+const byBacklog = { param: 'rule', is: ['auto', 'backlog'] };
+const byUtilisation = { param: 'rule', is: ['auto', 'utilisation'] };
+
+export const scalesByBacklog = ({ rule, queue }: Readonly<Record<string, unknown>>): boolean =>
+  rule === 'backlog' || (rule === 'auto' && queue !== '');
 
 export const autoscalerParams = {
   rule: choice({
     title: 'Scaling metric',
     help: 'How the autoscaler finds the number of nodes needed.',
     options: [
+      { value: 'auto', title: 'automatic', help: 'the backlog if a queue is named, or else the utilisation' },
       { value: 'backlog', title: 'backlog', help: 'messages in the queue or in progress' },
       {
         value: 'utilisation',
@@ -16,7 +20,7 @@ export const autoscalerParams = {
         help: 'utilisation of the servers behind a load balancer',
       },
     ],
-    default: 'backlog',
+    default: 'auto',
     restarts: true,
   }),
   queue: ref({

@@ -83,6 +83,14 @@ export const dependencyParams = {
     when: downstreamOnly,
     atMost: WITHIN_DEADLINE,
   }),
+  cacheTimeoutMs: real({
+    title: 'Cache timeout',
+    help: 'How long a call to a cache beside a store can take, so that a dead cache holds no worker for long. 0 uses the call timeout.',
+    unit: 'ms',
+    min: 0,
+    max: 600_000,
+    default: 50,
+  }),
   downstreamCancels: { ...cancelsParam, when: downstreamOnly },
   fallback: onOff({
     title: 'Fallback',

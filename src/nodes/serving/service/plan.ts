@@ -43,8 +43,11 @@ const CACHE = 'cache';
 
 const listed = (names: string): string[] => namesIn({ many: true }, names);
 
-export function settingsFor({ tables }: ServiceContext, to: string): LinkSettings | undefined {
-  return entryOf((tables as ServiceTables).callSettings, to);
+export function settingsFor(ctx: ServiceContext, to: string): LinkSettings | undefined {
+  const { data, cacheTimeoutMs } = ctx.params;
+  const settings = entryOf((ctx.tables as ServiceTables).callSettings, to);
+  const isCache = dataOf((name) => ctx.kindOf(name), listed(data)).caches.includes(to);
+  return isCache && cacheTimeoutMs > 0 ? { timeoutMs: cacheTimeoutMs, ...settings } : settings;
 }
 
 export function plansOf(ctx: ServiceContext): Plans {

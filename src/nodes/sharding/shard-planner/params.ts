@@ -25,7 +25,7 @@ const layoutParams = {
       },
       { value: 'directory', title: 'directory', help: 'a table contains the shard of every group of keys' },
     ],
-    default: 'range',
+    default: 'hash',
     restarts: true,
   }),
   keys: int({

@@ -4,7 +4,6 @@
  */
 import type { Model, ModelNode } from '../../../kernel/model';
 import { isRelevant, type NumberSpec, type ParamValues } from '../../../kernel/shared/params';
-import { MOST_LISTED_KEYS } from '../../../nodes/caching/warm';
 import type { CallSettings } from '../../../nodes/toolkit/shared/operations';
 import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 import { MIN_POOL, SCALABLE_KINDS, scalePool, sizeClassOf, type SizeClass } from './sizes';
@@ -200,13 +199,8 @@ export const isCache = (node: ModelNode): boolean =>
 export function chooseKeyDivisor(model: Model, factor: number): number {
   // Without a cache the number of keys costs nothing, and fewer keys would spread less evenly over shards.
   const hasCache = model.nodes.some(isCache);
-  // A warm start that is cut off at a fixed number of entries would hold a larger share of fewer keys.
-  const isPartlyWarm = model.nodes.some(
-    ({ params }) =>
-      params.startsWarm === true && params.warmsAll === false && Number(params.capacity) > MOST_LISTED_KEYS,
-  );
   const mostKeys = Math.max(...sourcesOf(model).map(({ params }) => Number(params.keys)));
-  return hasCache && !isPartlyWarm ? Math.min(factor, floorToPowerOfTwo(mostKeys / LEAST.keys)) : 1;
+  return hasCache ? Math.min(factor, floorToPowerOfTwo(mostKeys / LEAST.keys)) : 1;
 }
 
 /** @param model the model of the scenario, which has the values of all parameters */

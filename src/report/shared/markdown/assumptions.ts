@@ -13,7 +13,7 @@ import { escapeText, formatTable } from './syntax';
 
 const GUESS_MARK = ' **(guess)**';
 
-/** The settings of a service that the palette gives it even when it calls nothing. */
+/** The settings of a service that have no effect while it calls nothing. */
 const OF_CALLS = ['skipsDead', 'downstreamTimeoutMs'];
 
 const formatValue = (spec: ParamSpec, value: ParamValue): string =>

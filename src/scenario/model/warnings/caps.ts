@@ -1,6 +1,5 @@
 /** Settings that can hold a large system back without any error, each with its warning. */
 import type { ParamValues } from '../../../kernel/shared/params';
-import { MOST_LISTED_KEYS } from '../../../nodes/caching/warm';
 
 /** The settings of the node in question, and those of all sources of requests. @returns the end of a sentence */
 type Cap = (own: ParamValues, sources: readonly ParamValues[]) => string | false;
@@ -25,13 +24,6 @@ function describeWriteCap(verb: string, most: number, sources: readonly ParamVal
 }
 
 export const CAPS = {
-  warmsAll: ({ startsWarm, warmsAll, isPrivate, capacity }, sources) =>
-    startsWarm === true &&
-    warmsAll === false &&
-    isPrivate !== true &&
-    Number(capacity) > MOST_LISTED_KEYS &&
-    countKeys(sources) > MOST_LISTED_KEYS &&
-    `starts with only ${written(MOST_LISTED_KEYS)} of its ${written(Number(capacity))} entries, so it misses more than a warm cache`,
   shipEntries: ({ shipEntries, shipEveryMs }, sources) =>
     describeWriteCap('replicates', (1000 * Number(shipEntries)) / Number(shipEveryMs), sources),
   applyTimeMs: (own, sources) =>

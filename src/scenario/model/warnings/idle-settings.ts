@@ -1,6 +1,7 @@
 /** Settings that do nothing because of a number, or of another part. A spec's `when` has the simpler cases. */
 import type { Model, ModelNode } from '../../../kernel/model';
 import { isRelevant, type ParamValue } from '../../../kernel/shared/params';
+import { scalesByBacklog } from '../../../nodes/scaling/autoscaler/params';
 import { calleesOf, callsOf, entryOf, type ServiceTables } from '../../../nodes/toolkit/shared/operations';
 import { NEEDS } from './needs';
 import { isCall, type Wire } from './wiring';
@@ -114,8 +115,19 @@ const noConsumerGroup: Why = ({ node, wires }) => {
 };
 
 const unmeasured: Why = ({ node, model }) =>
-  model.nodes.every(({ params }) => params.rule !== 'utilisation' || params.group !== node.group) &&
-  ': no autoscaler measures the utilisation of {me}';
+  model.nodes.every(
+    ({ params }) => !('rule' in params) || scalesByBacklog(params) || params.group !== node.group,
+  ) && ': no autoscaler measures the utilisation of {me}';
+
+const byBacklog: Why = ({ node }) => scalesByBacklog(node.params) && ' while {me}.queue names a queue';
+
+const noCacheBeside: Why = ({ node, wires }) => {
+  const data = wires.filter(({ from, param }) => from === node && param === 'data');
+  const caches = data.filter(({ to }) => to[0].kind.kind === 'cache');
+  return (
+    (caches.length === 0 || caches.length === data.length) && ' while {me}.data has no cache beside a store'
+  );
+};
 
 const noLevelBehind: Why = ({ node, model }) =>
   model.nodes.every(({ kind, group }) => kind !== node.kind || group === node.group) &&
@@ -230,13 +242,17 @@ const IDLE: Readonly<Partial<Record<string, readonly (readonly [params: string, 
     ['protocol', spareStreams],
     ['deadlineAfterMs', singleAttempts],
     ['sharesTopics', nothingShared],
+    ['cacheTimeoutMs', noCacheBeside],
     ['poisonDoes', whileIs('takesFrom', '')],
     ['workersCountFrom', unmeasured],
     ['workersCountFrom', whileIs('cores', 0)],
     ['optional', all(whileIs('fallback', false), whileIs('feature', true), whileIs('breaker', false))],
     ['sheds shedsBlindly', onePriority],
   ],
-  autoscaler: [['retireTimeoutMs', all(whileIs('rule', 'utilisation'), whileIs('balancer', ''))]],
+  autoscaler: [
+    ['balancer target averageMs', byBacklog],
+    ['retireTimeoutMs', (around) => !scalesByBacklog(around.node.params) && whileIs('balancer', '')(around)],
+  ],
   database: [
     ['answerKb', noBandwidth],
     ['rowTimeMs', askedByKey],

@@ -165,10 +165,6 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
   ['gw sends nothing to db', [clients('gw'), part('gw', 'api-gateway', { routes: 'api db' }), api(), db]],
   ['api.protocol has no effect while', [clients('api'), api({ protocol: 'grpc', data: 'db' }), db]],
   [
-    'cdn.publishesByStrategy has no effect while cdn.tells is empty',
-    [part('cdn', 'cache-level', { next: 'db', publishesByStrategy: true }), db],
-  ],
-  [
     'planner.lookupTimeMs has no effect while router.directory does not name planner',
     [
       part('router', 'shard-router', { shards: 'db' }),

@@ -1,8 +1,7 @@
 /** Finds the parts of a scenario that are valid but cannot work, and says what each lacks. */
 import { parseParamTarget, type Input } from '../../../kernel/shared/input';
 import type { Model, ModelNode } from '../../../kernel/model';
-import { isRelevant, namesIn, type ParamValues } from '../../../kernel/shared/params';
-import { NEWER } from '../../cards/newer';
+import { isRelevant, namesIn } from '../../../kernel/shared/params';
 import { CAPS, describeZoneBlindness } from './caps';
 import { companionLacks } from './companions';
 import { idleDrain, idleSettings, idleTables } from './idle-settings';
@@ -68,8 +67,7 @@ function reachedCaps({ params }: ModelNode, { nodes }: Model, turned: readonly s
   return (Object.keys(CAPS) as (keyof typeof CAPS)[]).flatMap((param) => {
     const says = param in params && !turned.includes(param) && CAPS[param](params, sources);
     const verb = param.endsWith('TimeMs') ? 'Lower' : 'Raise';
-    const advice = typeof params[param] === 'number' ? `${verb} {me}.${param}` : `Set {me}.${param} to true`;
-    return says ? `{me} ${says}. ${advice}.` : [];
+    return says ? `{me} ${says}. ${verb} {me}.${param}.` : [];
   });
 }
 
@@ -126,8 +124,8 @@ function wrongWire(wire: Wire, own: readonly Wire[]): string | null {
 /** Parameters that a user has set, while another parameter switches them off. */
 function idleParams({ kind, params }: ModelNode, turned: readonly string[]): string[] {
   return Object.entries(kind.params).flatMap(([name, spec]) => {
-    const isPreset = params[name] === spec.default || params[name] === (NEWER as ParamValues)[name];
-    const cause = isPreset ? undefined : findDisablingParam(kind.kind, params, name, spec);
+    const cause =
+      params[name] === spec.default ? undefined : findDisablingParam(kind.kind, params, name, spec);
     if (cause === undefined || turned.includes(cause)) return [];
     return [`{me}.${name} has no effect while {me}.${cause} is ${String(params[cause]) || 'empty'}.`];
   });

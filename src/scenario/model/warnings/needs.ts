@@ -64,7 +64,7 @@ export const NEEDS: Readonly<Partial<Record<string, Needs>>> = {
       next: { always: [when('isOrigin', false)] },
       around: {},
       peers: { kinds: ['cache-level'], always: [when('copiesToPeers', true)] },
-      tells: { kinds: ['topic', 'broker'], one: true, tunes: ['publishesByStrategy'] },
+      tells: { kinds: ['topic', 'broker'], one: true },
     },
     namedIn: CALLED,
   },
@@ -145,7 +145,7 @@ export const NEEDS: Readonly<Partial<Record<string, Needs>>> = {
   },
   autoscaler: {
     refs: {
-      queue: { kinds: ['queue'], one: true, always: true },
+      queue: { kinds: ['queue'], one: true, always: [when('rule', 'backlog')], tunes: ['backlogEach'] },
       balancer: { kinds: ['balancer'], one: true },
       group: { kinds: 'any', always: true },
       provisioner: { kinds: ['service'] },

@@ -134,9 +134,7 @@ export function diskJson(value) {
     const json = stringify(value) ?? '';
     if (typeof value === 'function' && !json)
       noteChange('a function', '', 'omits it, which deletes the key', 'store what it returns');
-    // Stored runs rely on this: a value that tags cannot save as a whole gets none.
-    if (written.changes) noteUntagged(value, json);
-    else if (dateField !== undefined || (json.includes('null') && firstNull(value, json)))
+    if (dateField !== undefined || (json.includes('null') && firstNull(value, json)))
       return stringify(value, tagged);
     return json;
   } finally {
