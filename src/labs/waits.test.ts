@@ -79,6 +79,7 @@ const CASES: readonly Case[] = [
   ['ledgerAbsent', 'work-queue at-least-once queue', 8, ...crash('ledger')],
   ['noConsumer', 'partitioned-log opening group', 8, ...crash('c1', 'c2', 'c3')],
   ['ownerAbsent', 'partitioned-log opening group', 3.5, ...crash('c1')],
+  ['oldSession', 'partitioned-log opening group', 4, '3s..3.2s kill c1'],
   ['rebalancing', 'partitioned-log opening group', 3.2, '3s join c4'],
   ['resultsAbsent', 'partitioned-log opening group', 4, ...crash('results')],
   ['leaderAbsent', 'partitioned-log opening group', 3.2, ...crash('b1')],

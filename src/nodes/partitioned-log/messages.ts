@@ -92,6 +92,8 @@ export type InSyncBody = {
 export type JoinBody = {
   /** Topic partitions that the member has and would like to keep. */
   readonly owned: readonly number[];
+  /** Tells the processes of one consumer apart. Left out by a process that started with the run. */
+  readonly startedAtUs?: number;
 };
 
 /**

@@ -60,6 +60,13 @@ export function whyGroupLags(
   if (!group) return null;
   if (!members(params.consumers).some((id) => reaches(id)))
     return { reason: 'noConsumer', of, says: `records pile up, because {${me.id}} reaches no consumer` };
+  const restarted = group.abandoned.at(0)?.id;
+  if (restarted !== undefined)
+    return {
+      reason: 'oldSession',
+      of,
+      says: `{${restarted}} has restarted as a new member, and the rebalance waits for its old session to end`,
+    };
   const says = 'until a rebalance, nobody reads the partitions of';
   const unread = waitForAbsent(context, group.owners, { reason: 'ownerAbsent', of, says });
   if (unread) return unread;

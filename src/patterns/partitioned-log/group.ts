@@ -1,4 +1,4 @@
-/** The state of a consumer group at its coordinator: members, generations, offsets. Rules [PL24] … [PL27]. */
+/** The state of a consumer group at its coordinator: members, generations, offsets. Rules [PL24] … [PL27], [PL33]. */
 import { assign, type Assignor } from './assignment';
 
 export type GroupRules = {
@@ -13,7 +13,10 @@ export type GroupRules = {
 };
 
 export type Member = {
+  /** The consumer. */
   id: string;
+  /** Differs for each process of the consumer. */
+  memberId: string;
   /** Topic partitions that the member had when it joined this generation. */
   owned: number[];
   /** The member has joined the next generation. */
@@ -25,6 +28,8 @@ export type ConsumerGroup = {
   /** The group waits for its members to join the next generation. */
   joining: boolean;
   members: Member[];
+  /** Members whose consumer has restarted. They never join again, but a rebalance waits for them [PL33]. */
+  abandoned: Member[];
   /**
    * For each topic partition: the member that may read it, empty for none. `committed` is the offset from which
    * reading continues, −1 for none yet.
@@ -38,19 +43,23 @@ export function createGroup(partitions: number): ConsumerGroup {
     generation: 0,
     joining: false,
     members: [],
+    abandoned: [],
     owners: Array.from({ length: partitions }, () => ''),
     committed: Array.from({ length: partitions }, () => -1),
   };
 }
 
 /** A member joins with its present partitions. All others must join again [PL24]. */
-export function joinGroup(group: ConsumerGroup, id: string, owned: readonly number[]): void {
+export function joinGroup(group: ConsumerGroup, id: string, owned: readonly number[], memberId = id): void {
   const known = group.members.find((member) => member.id === id);
-  if (known) {
+  if (known?.memberId === memberId) {
     known.owned = [...owned];
     known.joined = true;
   } else {
-    group.members.push({ id, owned: [...owned], joined: true });
+    // The coordinator cannot tell that the new member and the silent one are the same consumer [PL33].
+    if (known) group.abandoned.push(known);
+    leaveGroup(group, id);
+    group.members.push({ id, memberId, owned: [...owned], joined: true });
     group.members.sort((a, b) => (a.id < b.id ? -1 : 1));
   }
   gather(group, id);
@@ -72,8 +81,8 @@ export function gather(group: ConsumerGroup, except: string): void {
   for (const member of group.members) member.joined = member.id === except;
 }
 
-export function allJoined({ members }: ConsumerGroup): boolean {
-  return members.every(({ joined }) => joined);
+export function allJoined({ members, abandoned }: ConsumerGroup): boolean {
+  return abandoned.length === 0 && members.every(({ joined }) => joined);
 }
 
 /** The result of a round. */
@@ -84,13 +93,14 @@ export type Round = {
   pending: number;
   /** The number of partitions that are not read during the round: all, or only those that change their owner. */
   stopped: number;
-  /** Members that did not join in time. */
+  /** Member ids of those that did not join in time. */
   gone: string[];
 };
 
 /** Starts the next generation with the members that have joined [PL25] [PL26]. */
 export function beginGeneration(group: ConsumerGroup, rules: GroupRules): Round {
-  const gone = group.members.filter(({ joined }) => !joined).map(({ id }) => id);
+  const late = [...group.abandoned.splice(0), ...group.members.filter(({ joined }) => !joined)];
+  const gone = late.map(({ memberId }) => memberId);
   group.members = group.members.filter(({ joined }) => joined);
   const { members, owners } = group;
   const has = new Map<number, string>();

@@ -50,7 +50,7 @@ function onStart(ctx: CoordinatorContext, state: CoordinatorState, isRestart: bo
   askEnds(ctx);
   const { group } = state.durable;
   if (group === null) return;
-  for (const { id } of group.members) renew(ctx, state, id);
+  for (const { memberId } of [...group.members, ...group.abandoned]) renew(ctx, state, memberId);
   if (group.joining) {
     for (const member of group.members) member.joined = false;
     state.round = ctx.setTimer('round', ctx.params.rebalanceTimeoutMs * US_PER_MS);
@@ -95,18 +95,30 @@ function onMessage(ctx: CoordinatorContext, state: CoordinatorState, message: Re
   } else if (message.type === 'beat') answerBeat(ctx, state, group, message);
   else if (message.type === 'commit') commit(ctx, state, group, message);
   else if (message.type === 'leave') {
-    out(ctx, state, message.from, 'has left the group');
+    if (!ctx.params.staticMembership) out(ctx, state, message.from, 'has left the group');
   } else if (message.role !== 'note') ctx.reply(message, 'failed');
 }
 
 function join(ctx: CoordinatorContext, state: CoordinatorState, message: JoinRequest): void {
   const { group } = state.durable;
   if (group === null) return;
-  const isFirst = group.members.length === 0;
+  const { owned, startedAtUs } = message.body;
+  const memberId = startedAtUs === undefined ? message.from : `${message.from}-${startedAtUs}`;
+  const known = group.members.find(({ id }) => id === message.from);
+  const isFirst = isEmpty(group);
   const wasJoining = group.joining;
-  joinGroup(group, message.from, message.body.owned);
-  renew(ctx, state, message.from);
+  renew(ctx, state, memberId);
   state.durable.lastCommits.delete(message.from);
+  // The new process of a static member takes the place of the old one [PL34].
+  if (ctx.params.staticMembership && known && known.memberId !== memberId) {
+    endSession(ctx, state, known.memberId);
+    known.memberId = memberId;
+    if (!wasJoining) {
+      answerJoin(ctx, group, message);
+      return;
+    }
+  }
+  joinGroup(group, message.from, owned, memberId);
   state.waiting = state.waiting.filter(({ from }) => from !== message.from);
   state.waiting.push(message);
   if (isFirst) {
@@ -115,6 +127,19 @@ function join(ctx: CoordinatorContext, state: CoordinatorState, message: JoinReq
     state.round = ctx.setTimer('round', ctx.params.joinWaitMs * US_PER_MS);
   } else if (!wasJoining) beginGathering(ctx, state, message.from, 'joins');
   settle(ctx, state);
+}
+
+function isEmpty({ members, abandoned }: ConsumerGroup): boolean {
+  return members.length + abandoned.length === 0;
+}
+
+function answerJoin(ctx: CoordinatorContext, group: ConsumerGroup, message: JoinRequest): void {
+  const owned = ownedBy(group, message.from);
+  const answer: JoinAnswer = {
+    generation: group.generation,
+    owned: owned.map((partition) => ({ partition, offset: group.committed[partition] })),
+  };
+  ctx.reply(message, 'completed', answer);
 }
 
 function beginGathering(ctx: CoordinatorContext, state: CoordinatorState, who: NodeId, does: string): void {
@@ -141,14 +166,8 @@ function nextGeneration(ctx: CoordinatorContext, state: CoordinatorState, group:
   ctx.count('stopped', stopped);
   ctx.gauge('members', group.members.length);
   ctx.log(`generation ${group.generation}: ${group.members.map(({ id }) => id).join(', ') || 'nobody'}`);
-  for (const message of state.waiting.splice(0)) {
-    const owned = ownedBy(group, message.from);
-    const answer: JoinAnswer = {
-      generation: group.generation,
-      owned: owned.map((partition) => ({ partition, offset: group.committed[partition] })),
-    };
-    ctx.reply(message, 'completed', answer);
-  }
+  for (const { memberId } of group.members) renew(ctx, state, memberId);
+  for (const message of state.waiting.splice(0)) answerJoin(ctx, group, message);
   ctx.stateChanged();
 }
 
@@ -163,7 +182,7 @@ function answerBeat(
 ): void {
   const { generation } = message.body;
   const member = group.members.find(({ id }) => id === message.from);
-  if (member) renew(ctx, state, message.from);
+  if (member) renew(ctx, state, member.memberId);
   let answer: BeatAnswer = 'fine';
   if (member && group.joining && !member.joined)
     answer = ctx.params.rebalance === 'eager' ? 'giveUp' : 'join';
@@ -208,17 +227,23 @@ function commit(
 
 function out(ctx: CoordinatorContext, state: CoordinatorState, id: string, why: string): void {
   const { group } = state.durable;
-  endSession(ctx, state, id);
-  if (group === null) return;
+  const member = group?.members.find((one) => one.id === id);
+  if (!group || !member) return;
+  endSession(ctx, state, member.memberId);
   const wasJoining = group.joining;
-  if (!leaveGroup(group, id)) return;
+  leaveGroup(group, id);
   state.waiting = state.waiting.filter(({ from }) => from !== id);
+  if (!wasJoining && !isEmpty(group)) beginGathering(ctx, state, id, why);
+  onMemberRemoved(ctx, state, group);
+}
+
+function onMemberRemoved(ctx: CoordinatorContext, state: CoordinatorState, group: ConsumerGroup): void {
   ctx.gauge('members', group.members.length);
-  if (group.members.length === 0) {
+  if (isEmpty(group)) {
     group.joining = false;
     ctx.cancelTimer(state.round);
     state.note = 'no consumers';
-  } else if (!wasJoining) beginGathering(ctx, state, id, why);
+  }
   ctx.stateChanged();
   settle(ctx, state);
 }
@@ -235,11 +260,26 @@ function endRound(ctx: CoordinatorContext, state: CoordinatorState): void {
 }
 
 function expel(ctx: CoordinatorContext, state: CoordinatorState, { data }: Timer): void {
+  const { group } = state.durable;
+  if (group === null) return;
+  const memberId = data as string;
+  const member = group.members.find((one) => one.memberId === memberId);
+  endSession(ctx, state, memberId);
+  // A member that waits for the next generation sends no heartbeats [PL33].
+  if (state.waiting.some(({ from }) => from === member?.id)) {
+    renew(ctx, state, memberId);
+    return;
+  }
   ctx.count('sessionsEnded');
-  out(ctx, state, data as string, 'missed its heartbeats');
+  if (member) out(ctx, state, member.id, 'missed its heartbeats');
+  else {
+    group.abandoned = group.abandoned.filter((one) => one.memberId !== memberId);
+    onMemberRemoved(ctx, state, group);
+  }
 }
 
 function onMembers(ctx: CoordinatorContext, state: CoordinatorState): void {
+  if (ctx.params.staticMembership) return;
   const present = ctx.members(ctx.params.consumers);
   for (const { id } of state.durable.group?.members ?? []) {
     if (!present.includes(id)) out(ctx, state, id, 'has left');
@@ -254,8 +294,9 @@ function replay(ctx: CoordinatorContext, state: CoordinatorState, arg: string): 
   if (!Number.isInteger(from) || from < 0)
     return `An offset must be a whole number of 0 or more, not ${arg}.`;
   group.committed = group.committed.map((offset) => Math.min(Math.max(0, offset), from));
-  for (const { id } of group.members) endSession(ctx, state, id);
+  for (const memberId of state.sessions.keys()) endSession(ctx, state, memberId);
   group.members = [];
+  group.abandoned = [];
   group.owners = group.owners.map(() => '');
   group.generation++;
   group.joining = false;

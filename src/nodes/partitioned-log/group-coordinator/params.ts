@@ -41,6 +41,11 @@ export const coordinatorParams = {
     high: 'the partitions of a crashed consumer would stay unread for too long.',
     logScale: true,
   }),
+  staticMembership: onOff({
+    title: 'Static membership',
+    help: 'On: a consumer that restarts within its session gets its partitions back at once, as with Kafka’s group.instance.id. Off: it is a new member, and the rebalance waits until its old session ends.',
+    default: false,
+  }),
   rebalanceTimeoutMs: real({
     title: 'Rebalance timeout',
     help: 'How long the coordinator waits for all members to rejoin. Members that take longer are removed.',

@@ -18,7 +18,7 @@ export type CoordinatorState = {
   };
   /** Join requests that wait for the other members. */
   waiting: JoinRequest[];
-  /** For each member, the timer after which it is removed. */
+  /** By member id, the timer after which it is removed. */
   sessions: Map<string, EventHandle>;
   /** The timer for the end of the wait for members, and whether the group was empty before. */
   round: EventHandle;

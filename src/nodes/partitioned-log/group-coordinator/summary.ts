@@ -28,7 +28,7 @@ export function summary(
   params: CoordinatorContext['params'],
 ): NodeSummary {
   const { group } = durable;
-  const members = group?.members ?? [];
+  const members = group ? [...group.members, ...group.abandoned] : [];
   return {
     headline: { value: { metric: 'lag', stat: 'last' }, unit: 'lag', help: 'records not committed yet' },
     chip: group?.joining
@@ -47,7 +47,7 @@ export function inspect({ durable, ends }: CoordinatorState): Plain {
   if (group === null) return null;
   return {
     generation: group.generation,
-    members: group.members.map(({ id }) => id),
+    members: [...group.members, ...group.abandoned].map(({ memberId }) => memberId),
     partitions: group.owners.map((owner, place) => ({
       owner,
       committed: group.committed[place],

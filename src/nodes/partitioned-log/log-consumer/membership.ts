@@ -11,7 +11,9 @@ export function join(ctx: LogConsumerContext, state: LogConsumerState): void {
   if (state.joining > 0) ctx.cancelCall(state.joining);
   state.joining = 0;
   if (state.closing !== null) return;
-  const body: JoinBody = { owned: state.readings.map(({ partition }) => partition) };
+  const { readings, startedAtUs } = state;
+  const owned = readings.map(({ partition }) => partition);
+  const body: JoinBody = startedAtUs === 0 ? { owned } : { owned, startedAtUs };
   const options = { policies: BROKER, control: true };
   state.joining = ctx.call(ctx.params.coordinator, 'join', body, options);
 }

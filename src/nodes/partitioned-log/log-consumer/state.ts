@@ -35,6 +35,7 @@ export type Poll = {
 
 export type LogConsumerState = {
   finder: Finder;
+  startedAtUs: number;
   /** −1 while it belongs to no generation. */
   generation: number;
   commitsSent: number;
@@ -55,9 +56,10 @@ export type LogConsumerState = {
   hangs: boolean;
 };
 
-export function createState(): LogConsumerState {
+export function createState(ctx: LogConsumerContext): LogConsumerState {
   return {
     finder: createFinder(),
+    startedAtUs: ctx.nowUs,
     generation: -1,
     commitsSent: 0,
     joining: 0,
