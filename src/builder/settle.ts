@@ -1,5 +1,6 @@
 /** The end of each edit: the network follows the references, and the limits of a scenario are kept. */
 import { communicatingPairs } from '../kernel/shared/required-links';
+import { withDefaultRefs } from '../scenario/model/missing-links';
 import { LIMITS } from '../scenario/formats/scenarios/schema';
 import { calleesOf } from '../nodes/toolkit/shared/operations';
 import type { Scenario, ScenarioLink } from '../scenario/system/types';
@@ -28,7 +29,7 @@ export const pairOf = ({ between: [a, b] }: ScenarioLink): string => (a < b ? `$
 export const neededLinks = remembered((kinds, scenario: Scenario): Map<string, ScenarioLink> => {
   const idsOf = (name: string): string[] => nodesCalled(scenario, name).map(({ id }) => id);
   const needed = new Map<string, ScenarioLink>();
-  for (const node of scenario.nodes) {
+  for (const node of withDefaultRefs(kinds, scenario.nodes)) {
     const named = communicatingPairs(
       node.id,
       Object.fromEntries(refsOf(kinds, node)),

@@ -101,6 +101,11 @@ export interface RefSpec extends CommonSpec {
   talks?: boolean | Condition | readonly Condition[];
   /** When it is empty, it names the node's own group. */
   isOwnGroup?: true;
+  /**
+   * When a scenario leaves it out, it names the node of this kind that has the same value of the parameter `same`,
+   * and the values in `where`. An empty value still names none.
+   */
+  defaultsTo?: { kind: string; same: string; where?: ParamValues };
   /** The value is a list of names, separated by spaces. */
   many?: true;
   /**

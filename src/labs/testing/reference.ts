@@ -48,6 +48,7 @@ function valuesOf(spec: ParamSpec): string {
 
 function defaultOf(spec: ParamSpec): string {
   if (spec.default !== '') return code(spec.default);
+  if (spec.type === 'ref' && spec.defaultsTo) return `the system’s ${code(spec.defaultsTo.kind)}`;
   return spec.type === 'ref' && spec.isOwnGroup ? 'its own group' : 'none';
 }
 

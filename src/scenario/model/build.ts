@@ -26,7 +26,7 @@ import {
   linksDelayedBy,
   type LinkRatio,
 } from './link-settings';
-import { missingLinks } from './missing-links';
+import { missingLinks, withDefaultRefs } from './missing-links';
 import { programMistake, programOf } from './programs';
 import { COUNT, type Program, type Scenario, type ScenarioLink, type ScenarioNode } from '../system/types';
 import { tableMistakes } from './table-checks';
@@ -137,7 +137,7 @@ export function applyKnobs(
   for (const [target, value] of Object.entries(knobs)) {
     if (!isLinkKnob(target)) nodes = applyKnob(catalogue, nodes, target, value);
   }
-  nodes = nodes.map((node) => withOwnGroup(catalogue, node));
+  nodes = withDefaultRefs(catalogue, nodes).map((node) => withOwnGroup(catalogue, node));
   const links = [...scenario.links, ...missingLinks(catalogue, nodes, scenario.links, inputs)];
   const targets = Object.keys(knobs);
   const delayed = [...targets.filter((one) => one === LATENCY_KNOB), ...targets.filter(isPairKnob)].reduce(

@@ -111,3 +111,25 @@ describe('labs', { timeout: 120_000 }, () => {
     expect(runOf({ ...scenario, links: [] }, 10, 50_000).world.events).toBeGreaterThan(50);
   });
 });
+
+describe('a reference that is left out', () => {
+  const without = (scenario: Scenario, param: string): Scenario => ({
+    ...scenario,
+    nodes: scenario.nodes.map((node) => ({
+      ...node,
+      params: Object.fromEntries(Object.entries(node.params ?? {}).filter(([name]) => name !== param)),
+    })),
+  });
+
+  it.each([
+    ['sharding', 'router.directory', { 'planner.scheme': 'directory' }],
+    ['saga', 'participants.broker', {}],
+  ])('names the node that the system has for it, and an empty one none: %s, %s', async (id, ref, knobs) => {
+    const { scenario } = await loadLab(id);
+    const hashOf = (system: Scenario, more: KnobValues = {}): string =>
+      runOf(applyKnobs(builtIn, system, { ...knobs, ...more })).hashHex();
+    const short = without(scenario, ref.split('.')[1]);
+    expect(hashOf(short)).toBe(hashOf(scenario));
+    expect(hashOf(short, { [ref]: '' })).not.toBe(hashOf(scenario));
+  });
+});

@@ -13,6 +13,23 @@ interface ParamCatalogue {
 
 type Action = Pick<Input, 'action' | 'target' | 'args'>;
 
+/** Fills in the references that the nodes leave out, and that have a node to default to. */
+export function withDefaultRefs(catalogue: ParamCatalogue, nodes: readonly ScenarioNode[]): ScenarioNode[] {
+  return nodes.map((node) => {
+    let filled = node;
+    for (const [name, spec] of Object.entries(catalogue.kind(node.kind)?.params ?? {})) {
+      if (spec.type !== 'ref' || !spec.defaultsTo || node.params?.[name] !== undefined) continue;
+      const { kind, same, where } = spec.defaultsTo;
+      const values = Object.entries({ ...where, [same]: node.params?.[same] });
+      const named = nodes.find(
+        (other) => other.kind === kind && values.every(([param, value]) => other.params?.[param] === value),
+      );
+      if (named) filled = { ...filled, params: { ...filled.params, [name]: named.id } };
+    }
+    return filled;
+  });
+}
+
 /**
  * A link for every two nodes that talk to each other because of a parameter and have no link in any direction. The
  * new links have the default properties. Those for references that inputs change come last, so that the run before

@@ -37,7 +37,8 @@ export const participantParams = {
   shipping: { ...placeParams.shipping, talks: [{ param: 'role', is: ['inventory'] }, WITHOUT_BROKER] },
   broker: ref({
     title: 'Broker',
-    help: 'The saga broker to which the participant publishes its events. Without one, it sends them directly to the other participants.',
+    help: 'The saga broker to which the participant publishes its events. Set to empty, or in a system without a broker, it sends them directly to the other participants.',
+    defaultsTo: { kind: 'saga-broker', same: 'orders' },
     restarts: true,
   }),
   ...stationParams,

@@ -5,7 +5,8 @@ export const shardRouterParams = {
   shards: ref({ title: 'Shards', help: 'The group of shards that store the keys.', restarts: true }),
   directory: ref({
     title: 'Directory',
-    help: 'With directory sharding, the planner in which the router looks up every request. Empty: it uses its cached map.',
+    help: 'With directory sharding, the planner in which the router looks up every request. Set to empty, the router uses its cached map.',
+    defaultsTo: { kind: 'shard-planner', same: 'shards', where: { scheme: 'directory' } },
     restarts: true,
   }),
   shardTimeoutMs: int({

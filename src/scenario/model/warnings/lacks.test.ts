@@ -167,7 +167,7 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
   [
     'planner.lookupTimeMs has no effect while router.directory does not name planner',
     [
-      part('router', 'shard-router', { shards: 'db' }),
+      part('router', 'shard-router', { shards: 'db', directory: '' }),
       team('db', 2, 'shard', { planner: 'planner' }),
       part('planner', 'shard-planner', { shards: 'db', scheme: 'directory', lookupTimeMs: 5 }),
     ],
