@@ -126,7 +126,7 @@ test('the key S hits the clients that the Spike button names, whatever is select
   await expect(page.getByRole('toolbar', { name: 'c2' })).toBeVisible();
   await press(page, 's');
   // The group has two clients, and each gets a clip.
-  await expect(page.locator('[data-clip][title^="Spike up to ×10"]')).toHaveCount(2);
+  await expect(page.locator('[data-clip][title^="Spike ×10"]')).toHaveCount(2);
 });
 
 test('only the node that was isolated offers Reconnect, not the neighbour that it cuts off @slow', async ({
@@ -184,13 +184,13 @@ test('a spike has a size and a length, and hits all clients of its group', async
   await openAt(page, 'zab', 5);
   await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike ×10');
   await page.getByRole('button', { name: /^Spike/ }).hover();
-  await expect(page.getByRole('tooltip')).toContainText('up to ×10');
+  await expect(page.getByRole('tooltip')).toContainText('×10');
   await page.getByRole('button', { name: 'Size and length of the spike' }).click();
   await page.getByRole('radio', { name: '×3' }).check();
   await page.getByRole('radio', { name: '20 s' }).check();
   await page.getByRole('button', { name: 'Start the spike' }).click();
   await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike ×3');
-  const clips = page.locator('[data-clip][title^="Spike up to ×3"]');
+  const clips = page.locator('[data-clip][title^="Spike ×3"]');
   await expect(clips.nth(1)).toBeAttached();
   for (const clip of await clips.all()) await expect(clip).toHaveAttribute('title', /\b2[05](\.0+)? s/);
 });

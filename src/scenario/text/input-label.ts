@@ -45,8 +45,6 @@ export interface Naming {
   keys?: readonly string[];
   /** The nodes and groups that have a card; all when it is null or missing. */
   shown?: readonly string[] | null;
-  /** Tells whether these clients wait for each response, so that a spike may not reach its factor. */
-  isClosedLoop?: (clients: string) => boolean;
   /** The one label of inputs that were made together, such as the settings of a variant. */
   sharedLabel?: (input: Input) => string | undefined;
 }
@@ -208,7 +206,7 @@ function spikeLabel(naming: Naming, input: LabelledInput, targets: string[]): st
   const from = isNamed ? ` from ${wholeGroup(naming, targets) ?? nodeList(naming, targets)}` : '';
   const factor = Number(input.args[0]);
   if (factor <= 1) return factor === 0 ? `No traffic${from}` : `Traffic ${amountOf(input)}${from}`;
-  return `Spike ${naming.isClosedLoop?.(targets[0]) ? 'up to ' : ''}${amountOf(input)}${from}`;
+  return `Spike ${amountOf(input)}${from}`;
 }
 
 /** Whether a node is absent or has no card. Several servers of a kind without any card may be drawn by a view. */

@@ -2,7 +2,7 @@
 import { ChevronDown, TrendingUp } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { disarmTool } from '../../state/actions/fault-tool';
-import { clientGroups, spikeAction, spikedClients, spikeSize, useSpike } from '../../state/actions/spike';
+import { clientGroups, spikeAction, spikedClients, useSpike } from '../../state/actions/spike';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { useLab } from '../../state/run/store';
@@ -17,7 +17,6 @@ export function SpikeButton({ notOpen }: { notOpen: string | null }): ReactNode 
   const choice = useSpike();
   const [isOpen, setOpen] = useState(false);
   const clients = useLab((state) => spikedClients(state, choice) ?? '');
-  const size = useLab((state) => spikeSize(state, clients, choice.factor));
   const hasOthers = useLab((state) => clientGroups(state).length > 1);
   const refusal = notOpen ?? (clients === '' ? 'This system has no traffic source.' : null);
   const start = (): void => {
@@ -29,7 +28,7 @@ export function SpikeButton({ notOpen }: { notOpen: string | null }): ReactNode 
     <>
       <FaultButton
         className={styles.spike}
-        help={`Traffic from ${clients} ${size} for ${choice.seconds} s`}
+        help={`Traffic from ${clients} ×${choice.factor} for ${choice.seconds} s`}
         shortcut="S"
         aria-label={hasOthers ? `Spike ×${choice.factor} from ${clients}` : undefined}
         refusal={refusal}

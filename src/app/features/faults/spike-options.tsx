@@ -3,7 +3,6 @@ import { useShallow } from 'zustand/react/shallow';
 import { Button } from '../../../ui/button';
 import { RadioRow } from '../../../ui/radio-row';
 import { chooseSpike, clientGroups, useSpike } from '../../state/actions/spike';
-import { isClosedLoop } from '../../state/run/naming';
 import { useLab } from '../../state/run/store';
 import styles from './spike-options.module.css';
 
@@ -13,7 +12,6 @@ const LENGTHS = [1, 5, 20, 60];
 export function SpikeOptions({ clients, onStart }: { clients: string; onStart: () => void }) {
   const { factor, seconds } = useSpike();
   const groups = useLab(useShallow(clientGroups));
-  const waits = useLab((state) => isClosedLoop(state, clients));
   return (
     <div className={styles.options}>
       <RadioRow
@@ -43,12 +41,6 @@ export function SpikeOptions({ clients, onStart }: { clients: string; onStart: (
             chooseSpike({ clients: one });
           }}
         />
-      )}
-      {waits && (
-        <p>
-          These clients wait for each response (closed loop). A spike divides their think time by {factor}, so
-          the traffic rises less.
-        </p>
       )}
       <Button look="primary" onClick={onStart}>
         Start the spike

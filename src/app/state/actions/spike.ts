@@ -3,7 +3,6 @@ import { create } from 'zustand';
 import { ownNodes } from '../lesson/unused';
 import { isTrafficOff } from '../run/active-faults';
 import { controller } from '../run/controller';
-import { isClosedLoop } from '../run/naming';
 import { notify, useLab, type LabState } from '../run/store';
 import type { Action } from './action';
 
@@ -34,11 +33,6 @@ export function spikedClients(state: LabState, { clients }: SpikeChoice): string
   return groups.find((group) => group === clients) ?? groups.at(0);
 }
 
-/** The size of a spike: `×10`, or `up to ×10` for closed-loop clients. */
-export function spikeSize(state: LabState, clients: string, factor: number): string {
-  return `${isClosedLoop(state, clients) ? 'up to ' : ''}×${factor}`;
-}
-
 /** Multiplies the traffic of a source or a group of them for a while. */
 export function scaleTraffic(target: string, factor: number, seconds: number): void {
   if (isTrafficOff(useLab.getState())) notify('Traffic is off: turn it up with the Traffic slider first.');
@@ -49,7 +43,7 @@ export function spikeAction(clients: string): Action {
   const { factor, seconds } = useSpike.getState();
   return {
     id: `spike ${clients}`,
-    title: `Spike ${spikeSize(useLab.getState(), clients, factor)} for ${seconds} s`,
+    title: `Spike ×${factor} for ${seconds} s`,
     run: () => {
       scaleTraffic(clients, factor, seconds);
     },

@@ -10,7 +10,7 @@ import {
 } from '../../../patterns/http-api/index';
 import { explainResponse, noteExchange, TYPED } from '../../toolkit/exchanges';
 import { endOf, httpResponseIn, type HttpMessages } from '../../toolkit/http';
-import { goOn } from '../../toolkit/traits/users';
+import { think } from '../../toolkit/traits/users';
 import { get, JOBS, type Done, type NextRequest } from './jobs';
 import type { ClientContext, ClientState, Links, Task } from './state';
 import { tally } from './tally';
@@ -100,7 +100,7 @@ function takeForGood(ctx: ClientContext, state: ClientState, { request }: Task):
 function finish(ctx: ClientContext, state: ClientState, task: Task, status: Status): void {
   ctx.endRequest(status, task.startedAtUs);
   ctx.gauge('inFlight', --state.waiting);
-  goOn(ctx, state, task.user);
+  think(ctx, state, task.user);
 }
 
 export function onResponse(ctx: ClientContext, state: ClientState, end: Ended<HttpMessages>): void {

@@ -3,10 +3,11 @@
  * lock. It may pause at the worst moment, just before the write.
  */
 import { counter, defineNode, histogram, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Handler, Handlers, Timer } from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Handler, Handlers, Timer } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
 import { timeUs } from '../../toolkit/params/distribution';
 import { timeout } from '../../toolkit/traits/timeout';
+import { scaleUsers } from '../../toolkit/traits/users';
 import { pendingWhile } from '../../toolkit/outcomes';
 import { termsOf } from '../lease-params';
 import {
@@ -40,7 +41,9 @@ function createState(): LockClientState {
     startedAtUs: 0,
     read: null,
     givesUp: NO_EVENT,
-    longRest: NO_EVENT,
+    user: 0,
+    active: new Set([0]),
+    queue: [],
     work: NO_EVENT,
     call: 0,
     stallsNext: false,
@@ -58,21 +61,32 @@ function terms(ctx: ClientContext): LeaseTerms {
   return own;
 }
 
-function begin(ctx: ClientContext, state: LockClientState): void {
-  state.longRest = NO_EVENT;
-  if (ctx.trafficFactor === 0) {
-    state.phase = 'stopped';
+/** A user begins an update. The process has one lease, so the further users of a spike queue for it. */
+function begin(ctx: ClientContext, state: LockClientState, { data }: Timer): void {
+  const user = Number(data);
+  if (user >= scaleUsers(1, ctx.trafficFactor).count) {
+    state.active.delete(user);
     return;
   }
-  state.request = ctx.beginRequest();
-  state.startedAtUs = ctx.nowUs;
+  const request = ctx.beginRequest();
+  state.queue.push({ user, request, startedAtUs: ctx.nowUs, givesUp: setLockTimeout(ctx, request) });
+  if (state.phase === 'resting') lockForNext(ctx, state);
+}
+
+function setLockTimeout(ctx: ClientContext, request: number): EventHandle {
+  return ctx.setTimer('gives up', ctx.params.patienceMs * US_PER_MS, request);
+}
+
+function lockForNext(ctx: ClientContext, state: LockClientState): void {
+  const next = state.queue.shift();
+  if (next === undefined) return;
+  Object.assign(state, next);
   lock(ctx, state);
 }
 
 function lock(ctx: ClientContext, state: LockClientState): void {
   state.phase = 'locking';
   state.read = null;
-  state.givesUp = ctx.setTimer('gives up', ctx.params.patienceMs * US_PER_MS);
   seekLease(ctx, state.leasing, terms(ctx), state.request);
 }
 
@@ -82,13 +96,28 @@ function finish(ctx: ClientContext, state: LockClientState, status: 'completed' 
   ctx.endRequest(status, state.startedAtUs);
   state.phase = 'resting';
   state.request = 0;
-  rest(ctx, state);
+  rest(ctx, state, state.user);
+  lockForNext(ctx, state);
 }
 
-function rest(ctx: ClientContext, state: LockClientState): void {
-  const meanMs = ctx.params.thinkMs / Math.max(ctx.trafficFactor, 0.001);
-  const next = ctx.setTimer('next', ctx.sample('think', timeUs(Math.min(meanMs, 600_000), 'exponential', 1)));
-  if (ctx.trafficFactor === 0) state.longRest = next;
+function giveUp(ctx: ClientContext, state: LockClientState, { data }: Timer): void {
+  const index = state.queue.findIndex(({ request }) => request === data);
+  state.note = 'timed out waiting for the lock';
+  if (index >= 0) {
+    const [{ user, startedAtUs }] = state.queue.splice(index, 1);
+    ctx.endRequest('timedOut', startedAtUs);
+    rest(ctx, state, user);
+  } else finish(ctx, state, 'timedOut');
+}
+
+function rest(ctx: ClientContext, { active }: LockClientState, user: number): void {
+  const { count, pace } = scaleUsers(1, ctx.trafficFactor);
+  if (user >= count) {
+    active.delete(user);
+    return;
+  }
+  active.add(user);
+  ctx.setTimer('next', ctx.sample('think', timeUs(ctx.params.thinkMs / pace, 'exponential', 1)), user);
 }
 
 /** The lease ended before the update was done. The value that was read may be old, so the client begins again. */
@@ -98,6 +127,7 @@ function startOver(ctx: ClientContext, state: LockClientState, why: string): voi
   if (state.call !== 0) ctx.cancelCall(state.call);
   state.call = 0;
   leaveLease(ctx, state.leasing, terms(ctx));
+  state.givesUp = setLockTimeout(ctx, state.request);
   lock(ctx, state);
 }
 
@@ -182,10 +212,7 @@ function whenAwake(handle: Handler<ClientContext, LockClientState, Timer>): type
 const timers: Handlers<ClientContext, LockClientState, Timer> = {
   ...leaseTimers(whenAwake(keepLease)),
   next: whenAwake(begin),
-  'gives up': whenAwake((ctx, state) => {
-    state.note = 'timed out waiting for the lock';
-    finish(ctx, state, 'timedOut');
-  }),
+  'gives up': whenAwake(giveUp),
   wakes: (ctx, state) => {
     // The client continues where it stopped, and only then reads its clock.
     write(ctx, state);
@@ -193,10 +220,9 @@ const timers: Handlers<ClientContext, LockClientState, Timer> = {
   },
 };
 
-function onParams(ctx: ClientContext, state: LockClientState): void {
-  if (ctx.trafficFactor === 0 || (state.phase !== 'stopped' && state.longRest === NO_EVENT)) return;
-  ctx.cancelTimer(state.longRest);
-  begin(ctx, state);
+function callUsers(ctx: ClientContext, state: LockClientState): void {
+  const { count } = scaleUsers(1, ctx.trafficFactor);
+  for (let user = 0; user < count; user++) if (!state.active.has(user)) rest(ctx, state, user);
 }
 
 export const kind = defineNode({
@@ -211,11 +237,14 @@ export const kind = defineNode({
   },
   traits: [leaseHolder, timeout(STORAGE, 'storageTimeoutMs')],
   state: createState,
-  onStart: (ctx) => ctx.setTimer('next', ctx.params.thinkMs * US_PER_MS * ctx.uniform('start') * 0.5),
+  onStart: (ctx, state) => {
+    ctx.setTimer('next', ctx.params.thinkMs * US_PER_MS * ctx.uniform('start') * 0.5, 0);
+    callUsers(ctx, state);
+  },
   timers,
   works: { update: writeOrStall },
   onOutcome,
-  onParams,
+  onParams: callUsers,
   actions: {
     stall: {
       title: 'Pause before its next write',

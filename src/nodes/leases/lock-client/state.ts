@@ -1,18 +1,25 @@
 import type { EventHandle, Timer } from '../../../kernel/index';
 import type { Leasing } from '../leasing';
 
-export type LockClientState = {
-  leasing: Leasing;
-  phase: 'resting' | 'stopped' | 'locking' | 'reading' | 'working' | 'stalled' | 'writing';
-  /** The current update; 0 for none. */
+type Update = {
+  user: number;
+  /** 0 for none. */
   request: number;
   startedAtUs: number;
-  /** The value that was read, and its token; null before the read. */
-  read: { value: number; version: number; token: number | null } | null;
   /** The timer after which the client stops waiting for the lock. */
   givesUp: EventHandle;
-  /** The timer of a think time that began without traffic, and is therefore minutes long. */
-  longRest: EventHandle;
+};
+
+/** With the fields of the current update. */
+export type LockClientState = Update & {
+  leasing: Leasing;
+  phase: 'resting' | 'locking' | 'reading' | 'working' | 'stalled' | 'writing';
+  /** Users who think or have an update. There is one, unless the traffic is stopped or has a spike. */
+  active: Set<number>;
+  /** Updates that wait for the end of the current one. */
+  queue: Update[];
+  /** The value that was read, and its token; null before the read. */
+  read: { value: number; version: number; token: number | null } | null;
   /** The current work under the lock, or the current call to the storage. */
   work: EventHandle;
   call: number;

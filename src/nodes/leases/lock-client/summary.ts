@@ -6,7 +6,6 @@ type Phase = LockClientState['phase'];
 /** The phase of the client in words, with its colour. */
 const CHIPS: Readonly<Record<Phase, { text: string; tone: Tone }>> = {
   resting: { text: 'idle', tone: 'muted' },
-  stopped: { text: 'stopped', tone: 'muted' },
   locking: { text: 'waiting', tone: 'calm' },
   reading: { text: 'holds lock', tone: 'good' },
   working: { text: 'holds lock', tone: 'good' },

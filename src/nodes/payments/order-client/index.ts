@@ -7,11 +7,11 @@ import type { Context, Ended, SentRequest, Shared, Status } from '../../../kerne
 import { drawKey } from '../../../patterns/idempotency/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../toolkit/params/backoff';
-import { timeUs } from '../../toolkit/params/distribution';
 import { euros, lasting } from '../../wording/phrases';
 import { requestAction } from '../../toolkit/request-action';
 import { askable } from '../../toolkit/routing';
 import { timeout } from '../../toolkit/traits/timeout';
+import { callUsers, holdBackSurplus, MANUAL_USER, think } from '../../toolkit/traits/users';
 import type { Payment, PaymentAnswer, PaymentMessages } from '../messages';
 import { orderClientParams } from './params';
 
@@ -29,6 +29,7 @@ type Order = Shared & {
 /** The attempts to pay for an order. */
 type Attempts = {
   request: number;
+  user: number;
   startedAtUs: number;
   made: number;
   /** The wait before the last attempt. */
@@ -37,8 +38,7 @@ type Attempts = {
 
 export type OrderClientState = {
   users: number;
-  /** Number of customers who wait because the traffic is stopped. */
-  heldBack: number;
+  heldBack: number[];
   /** Attempts by order. */
   underway: Map<number, Attempts>;
   durable: { orders: Map<number, Order>; keysDrawn: number; lastManual: Payment | null };
@@ -52,24 +52,9 @@ const PAYMENT = 'payment';
 
 /** After a restart, unpaid orders are tried again, each with its key. */
 function onStart(ctx: ClientContext, state: OrderClientState): void {
-  for (const [order, { isManual }] of state.durable.orders) {
-    if (!isManual) state.users++;
-    begin(ctx, state, order, ctx.beginRequest());
-  }
-  startUsers(ctx, state);
-}
-
-function startUsers(ctx: ClientContext, state: OrderClientState): void {
-  for (; state.users < ctx.params.users; state.users++) think(ctx, state);
-}
-
-function think(ctx: ClientContext, state: OrderClientState): void {
-  if (ctx.trafficFactor === 0) {
-    state.heldBack++;
-    return;
-  }
-  const { thinkTimeMs, thinkShape } = ctx.params;
-  ctx.setTimer('think', ctx.sample('think', timeUs(thinkTimeMs / ctx.trafficFactor, thinkShape, 1)));
+  for (const [order, { isManual }] of state.durable.orders)
+    begin(ctx, state, order, ctx.beginRequest(), isManual ? MANUAL_USER : state.users++);
+  callUsers(ctx, state);
 }
 
 /** Number of customers in the ledger. */
@@ -78,13 +63,13 @@ const PRICES = 80;
 const SECOND_CLICK_US = 80 * US_PER_MS;
 
 /** Creates an order. Its key is stored with it before it is sent. */
-function buy(ctx: ClientContext, state: OrderClientState): void {
+function buy(ctx: ClientContext, state: OrderClientState, user: number): void {
   const request = ctx.beginRequest();
   const { doubleRatio, changeRatio } = ctx.params;
   const payment = newPayment(ctx, state, request);
   const changes = changeRatio > 0 && ctx.uniform('changes') < changeRatio;
   state.durable.orders.set(request, { $shared: true, payment, changes });
-  begin(ctx, state, request, request);
+  begin(ctx, state, request, request, user);
   if (doubleRatio > 0 && ctx.uniform('clicks') < doubleRatio)
     ctx.setTimer('second click', SECOND_CLICK_US, request);
 }
@@ -111,7 +96,7 @@ function payByHand(ctx: ClientContext, state: OrderClientState, { operation }: S
     `It is ${euros(cents)} for order ${order}${repeated ? ' again, with the same' : ', with a new'} idempotency key.`,
   );
   durable.orders.set(order, { $shared: true, payment, changes: false, isManual: true });
-  begin(ctx, state, order, request);
+  begin(ctx, state, order, request, MANUAL_USER);
   return null;
 }
 
@@ -120,8 +105,8 @@ function newKey(ctx: ClientContext, { durable }: OrderClientState): string {
   return drawKey(ctx.params.keyBits, () => ctx.uniform('keys'));
 }
 
-function begin(ctx: ClientContext, state: OrderClientState, order: number, request: number): void {
-  state.underway.set(order, { request, startedAtUs: ctx.nowUs, made: 0, waitedUs: 0 });
+function begin(ctx: ClientContext, state: OrderClientState, order: number, request: number, user: number): void {
+  state.underway.set(order, { request, user, startedAtUs: ctx.nowUs, made: 0, waitedUs: 0 });
   attempt(ctx, state, order);
 }
 
@@ -185,23 +170,12 @@ function onOutcome(ctx: ClientContext, state: OrderClientState, end: Ended<Payme
 
 /** The customer has a receipt, or gives up. */
 function finish(ctx: ClientContext, state: OrderClientState, order: number, status: Status): void {
-  const startedAtUs = state.underway.get(order)?.startedAtUs ?? ctx.nowUs;
-  const isManual = state.durable.orders.get(order)?.isManual;
+  const { startedAtUs = ctx.nowUs, user = MANUAL_USER } = state.underway.get(order) ?? {};
   state.underway.delete(order);
   state.durable.orders.delete(order);
   ctx.endRequest(status, startedAtUs);
   ctx.gauge('inFlight', state.underway.size);
-  if (isManual) return;
-  if (state.users > ctx.params.users) state.users--;
-  else think(ctx, state);
-}
-
-function onParams(ctx: ClientContext, state: OrderClientState): void {
-  startUsers(ctx, state);
-  if (ctx.trafficFactor === 0) return;
-  const { heldBack } = state;
-  state.heldBack = 0;
-  for (let i = 0; i < heldBack; i++) think(ctx, state);
+  think(ctx, state, user);
 }
 
 export const kind = defineNode({
@@ -218,15 +192,14 @@ export const kind = defineNode({
   disk: () => ({ orders: new Map(), keysDrawn: 0, lastManual: null }),
   state: (_ctx: ClientContext, durable): OrderClientState => ({
     users: 0,
-    heldBack: 0,
+    heldBack: [],
     underway: new Map(),
     durable,
   }),
   onStart,
   timers: {
-    think: (ctx, state) => {
-      if (ctx.trafficFactor === 0) think(ctx, state);
-      else buy(ctx, state);
+    think: (ctx, state, { data }) => {
+      if (!holdBackSurplus(ctx, state, Number(data))) buy(ctx, state, Number(data));
     },
     again: (ctx, state, { data }) => {
       attempt(ctx, state, Number(data));
@@ -236,7 +209,7 @@ export const kind = defineNode({
     },
   },
   onOutcome,
-  onParams,
+  onParams: callUsers,
   actions: { request: requestAction(payByHand, () => ({ operations: ['pay', 'repeat'] })) },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['think'],

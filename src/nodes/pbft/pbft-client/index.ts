@@ -5,7 +5,7 @@
 import { counter, defineNode, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type { Context, Received, Status, Timer } from '../../../kernel/index';
 import { countReply, primaryOf, repliesNeeded, type Reply, type Request } from '../../../patterns/pbft/index';
-import { beginAsking, endAsking, goOn, noUsers, users } from '../../toolkit/traits/users';
+import { beginAsking, endAsking, noUsers, think, users } from '../../toolkit/traits/users';
 import { timeout } from '../../toolkit/traits/timeout';
 import { outcomeOfRequest } from '../../toolkit/outcomes';
 import { requestAction } from '../../toolkit/request-action';
@@ -103,7 +103,7 @@ function end(ctx: ClientContext, state: ClientState, open: Open, sum: number | n
   state.last = { $shared: true, request, startedAtUs, sum, from };
   endAsking(ctx, state, { status, startedAtUs });
   ctx.stateChanged();
-  if (user !== BY_HAND && user !== SENT) goOn(ctx, state, user);
+  if (user !== BY_HAND && user !== SENT) think(ctx, state, user);
 }
 
 export const kind = defineNode({

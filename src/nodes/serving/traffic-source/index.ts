@@ -38,7 +38,7 @@ import { requestAction } from '../../toolkit/request-action';
 import { askable, living } from '../../toolkit/routing';
 import { TRAFFIC_SOURCE } from '../../toolkit/kinds';
 import { skippingDead } from '../../toolkit/traits/skipping-dead';
-import { callUsers, goOn, think } from '../../toolkit/traits/users';
+import { callUsers, holdBackSurplus, think } from '../../toolkit/traits/users';
 import { within } from '../../toolkit/traits/timeout';
 import { sourceChoices } from './choices';
 import {
@@ -63,7 +63,7 @@ export type SourceState = Publishing & {
   arrival: EventHandle;
   /** The rate at which the next arrival was drawn. */
   rate: number;
-  /** Number of started users of the closed loop, and users who wait because the traffic is stopped. */
+  /** Number of active users of the closed loop, and users who are held back. */
   users: number;
   heldBack: number[];
   inFlight: number;
@@ -142,7 +142,7 @@ function dueInUs(ctx: SourceContext, state: SourceState): number {
 }
 
 function endThinking(ctx: SourceContext, state: SourceState, { data }: Timer): void {
-  (ctx.trafficFactor === 0 ? think : ask)(ctx, state, Number(data));
+  if (!holdBackSurplus(ctx, state, Number(data))) ask(ctx, state, Number(data));
 }
 
 function arrive(ctx: SourceContext, state: SourceState, timer: Timer): void {
@@ -221,7 +221,7 @@ function onOutcome(ctx: SourceContext, state: SourceState, end: Ended<ClientMess
   // An operation may answer with the row of any store, so its versions cannot be compared.
   if (isAnswered(end))
     judgeAnswer(ctx, state, end, ctx.params.operation === '' ? end.answer.version : undefined);
-  if (user >= 0) goOn(ctx, state, user);
+  if (user >= 0) think(ctx, state, user);
 }
 
 /**

@@ -28,7 +28,7 @@ import {
   wordsOf,
 } from '../../../patterns/access-paths/index';
 import type { Rules, Task } from '../../../patterns/access-paths/index';
-import { beginAsking, goOn, noUsers, userParams, users } from '../../toolkit/traits/users';
+import { beginAsking, noUsers, think, userParams, users } from '../../toolkit/traits/users';
 import { timeout } from '../../toolkit/traits/timeout';
 import { noteExample, queryLabel } from '../examples';
 import { TASK_CLIENT } from '../kinds';
@@ -185,7 +185,7 @@ function finish(ctx: ClientContext, state: TaskClientState, request: number, job
   if (awaited > 0) state.awaited.set(job.user, awaited);
   else {
     state.awaited.delete(job.user);
-    goOn(ctx, state, job.user);
+    think(ctx, state, job.user);
   }
 }
 

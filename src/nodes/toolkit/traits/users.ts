@@ -41,8 +41,9 @@ type UsersContext = Pick<
 const paramsOf = ({ params }: UsersContext) => params as ParamsOf<typeof userParams>;
 
 export type Users = {
+  /** Number of users who think or wait for an answer. */
   users: number;
-  /** Users who wait because the traffic is stopped. */
+  /** Users who pause because the traffic is stopped, or because there are too many. */
   heldBack: number[];
   /** Number of users who wait for an answer. */
   waiting: number;
@@ -50,6 +51,9 @@ export type Users = {
 
 /** The user of a request that is sent by hand, who sends no further one. Its number is above that of any other. */
 export const MANUAL_USER = 1_000_000;
+
+/** More users fill the memory. */
+const MAX_USERS = 100_000;
 
 type Thinking = Omit<Users, 'waiting'>;
 
@@ -70,26 +74,50 @@ export function users<C extends UsersContext, S extends Users>(
     onParams: callUsers,
     timers: {
       think: (ctx, state, { data }) => {
-        (ctx.trafficFactor === 0 ? think : ask)(ctx, state, Number(data));
+        if (!holdBackSurplus(ctx, state, Number(data))) ask(ctx, state, Number(data));
       },
     },
   };
 }
 
-/** Adjusts the number of users: at the start, after a change of parameters, and when the traffic continues. */
-export function callUsers(ctx: UsersContext, state: Thinking): void {
-  while (state.users < paramsOf(ctx).users) think(ctx, state, state.users++);
-  if (ctx.trafficFactor > 0) for (const user of state.heldBack.splice(0)) think(ctx, state, user);
+/**
+ * The users of a closed loop under a traffic factor. A spike adds users, because shorter pauses add little load while
+ * users mostly wait for answers. `pace`, at most 1, divides the think time and so makes up for the rounding.
+ */
+export function scaleUsers(usual: number, factor: number, limit = MAX_USERS): { count: number; pace: number } {
+  const exact = usual * factor;
+  const count = factor === 0 ? 0 : Math.min(limit, Math.max(usual, Math.ceil(exact)));
+  return { count, pace: factor > 1 ? Math.min(1, exact / count) : factor };
 }
 
-/** A user thinks until the timer `think` fires, or waits while there is no traffic. */
-export function think(ctx: UsersContext, { heldBack }: Thinking, user: number): void {
-  if (ctx.trafficFactor === 0) {
-    heldBack.push(user);
-    return;
-  }
-  const { thinkTimeMs, thinkShape } = paramsOf(ctx);
-  ctx.setTimer('think', ctx.sample('think', timeUs(thinkTimeMs / ctx.trafficFactor, thinkShape, 1)), user);
+function wantedUsers(ctx: UsersContext): number {
+  return scaleUsers(paramsOf(ctx).users, ctx.trafficFactor).count;
+}
+
+/** Adjusts the number of users: at the start, and after a change of parameters or of the traffic factor. */
+export function callUsers(ctx: UsersContext, state: Thinking): void {
+  const wanted = wantedUsers(ctx);
+  const called = state.heldBack.filter((user) => user < wanted);
+  for (let user = state.users + state.heldBack.length; user < wanted; user++) called.push(user);
+  state.heldBack = state.heldBack.filter((user) => user >= wanted);
+  state.users += called.length;
+  for (const user of called) think(ctx, state, user);
+}
+
+/** Holds a user back if it is not wanted now, and tells whether it did. */
+export function holdBackSurplus(ctx: UsersContext, state: Thinking, user: number): boolean {
+  if (user < wantedUsers(ctx)) return false;
+  state.users--;
+  state.heldBack.push(user);
+  return true;
+}
+
+/** A user thinks until the timer `think` fires, unless it is held back. */
+export function think(ctx: UsersContext, state: Thinking, user: number): void {
+  if (user === MANUAL_USER || holdBackSurplus(ctx, state, user)) return;
+  const { users: usual, thinkTimeMs, thinkShape } = paramsOf(ctx);
+  const { pace } = scaleUsers(usual, ctx.trafficFactor);
+  ctx.setTimer('think', ctx.sample('think', timeUs(thinkTimeMs / pace, thinkShape, 1)), user);
 }
 
 /** A user sends a request. @returns the number of the request */
@@ -106,11 +134,4 @@ export function endAsking(
 ): void {
   ctx.endRequest(status, startedAtUs);
   ctx.gauge('inFlight', --state.waiting);
-}
-
-/** A user has finished its requests. It thinks again, or leaves when there are too many users. */
-export function goOn(ctx: UsersContext, state: Thinking, user: number): void {
-  if (user === MANUAL_USER) return;
-  if (state.users > paramsOf(ctx).users) state.users--;
-  else think(ctx, state, user);
 }

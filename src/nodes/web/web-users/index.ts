@@ -6,15 +6,7 @@ import { defineNode, ref, type Context, type Ended, type SentRequest } from '../
 import { headerOf, jsonObjectOf, type HttpRequest, type HttpResponse } from '../../../patterns/edge/index';
 import { fateOf, FORGED_TARGET, FORGERIES } from '../../../patterns/web-defences/index';
 import { httpResponseIn } from '../../toolkit/http';
-import {
-  beginAsking,
-  endAsking,
-  goOn,
-  MANUAL_USER,
-  noUsers,
-  userParams,
-  users,
-} from '../../toolkit/traits/users';
+import { beginAsking, endAsking, MANUAL_USER, noUsers, think, userParams, users } from '../../toolkit/traits/users';
 import { timeout } from '../../toolkit/traits/timeout';
 import { explainResponse } from '../../toolkit/exchanges';
 import { requestAction } from '../../toolkit/request-action';
@@ -106,7 +98,7 @@ function onOutcome(ctx: UsersContext, state: WebUsersState, end: Ended<WebMessag
     ctx.stateChanged();
   }
   endAsking(ctx, state, { status: end.status, startedAtUs: asked.sinceUs });
-  goOn(ctx, state, asked.user);
+  think(ctx, state, asked.user);
 }
 
 function openShopPage(ctx: UsersContext, state: WebUsersState, response: HttpResponse): void {
