@@ -24,6 +24,7 @@ import { shapeParam, timeUs } from './params/distribution';
 import { ASKING } from '../wording/step-words';
 import { outcomeOfRequest } from './outcomes';
 import { requestAction, type ChoicesOf } from './request-action';
+import { scaleUsers } from './traits/users';
 
 export const sessionParams = {
   sessions: int({
@@ -68,19 +69,12 @@ export const keysParam = int({
 
 /** The functions of any client with sessions. */
 type SessionContext = Pick<Context, 'id' | 'nowUs' | 'trafficFactor' | 'sample' | 'setTimer'> & {
-  readonly params: ParamsOf<typeof sessionParams> & {
-    readonly script?: number;
-  };
+  readonly params: ParamsOf<typeof sessionParams> & { readonly script?: number };
 };
 
-/** The part of the traffic factor that makes each session faster or slower. The rest adds sessions. */
-export function paceOf({ trafficFactor }: SessionContext): number {
-  return Math.min(1, trafficFactor);
-}
-
-function wantedSessions({ params, trafficFactor }: SessionContext): number {
-  const factor = Math.max(1, trafficFactor);
-  return Math.min(sessionParams.sessions.max, Math.round(params.sessions * factor));
+/** The number of sessions under the traffic factor, and their pace. */
+export function scaleSessions({ params, trafficFactor }: SessionContext): { count: number; pace: number } {
+  return scaleUsers(params.sessions, trafficFactor, sessionParams.sessions.max);
 }
 
 /** The session for operations that the user starts by hand. It does not think. */
@@ -143,7 +137,7 @@ export function openSession({ durable }: Sessions, client: string): Session {
 
 /** Starts as many sessions as are wanted. Surplus sessions stop after their current operation. */
 function startSessions(ctx: SessionContext, state: Sessions): void {
-  while (state.sessions.length <= wantedSessions(ctx)) {
+  while (state.sessions.length <= scaleSessions(ctx).count) {
     state.sessions.push(openSession(state, ctx.id));
     state.durable.open.push(null);
     think(ctx, state, state.sessions.length - 1);
@@ -159,13 +153,16 @@ export function think(ctx: SessionContext, state: Sessions, place: number): void
   if (place === BY_HAND) return;
   if (isHeldBack(ctx, state, place)) return;
   const { thinkTimeMs, thinkShape, script = 0 } = ctx.params;
-  const pauseUs = ctx.sample(scripted(script, 'think'), timeUs(thinkTimeMs / paceOf(ctx), thinkShape, 1));
+  const pauseUs = ctx.sample(
+    scripted(script, 'think'),
+    timeUs(thinkTimeMs / scaleSessions(ctx).pace, thinkShape, 1),
+  );
   ctx.setTimer('think', pauseUs, place);
 }
 
 /** Tells whether a session must wait: there is no traffic, or there are too many sessions. */
 function isHeldBack(ctx: SessionContext, { heldBack }: Sessions, place: number): boolean {
-  if (ctx.trafficFactor !== 0 && place <= wantedSessions(ctx)) return false;
+  if (place <= scaleSessions(ctx).count) return false;
   heldBack.push(place);
   return true;
 }

@@ -125,7 +125,7 @@ describe('a reference that is left out', () => {
     ['sharding', 'router.directory', { 'planner.scheme': 'directory' }],
     ['saga', 'participants.broker', {}],
   ])('names the node that the system has for it, and an empty one none: %s, %s', async (id, ref, knobs) => {
-    const { scenario } = await loadLab(id);
+    const { scenario } = (await loadLab(id)) ?? expect.fail();
     const hashOf = (system: Scenario, more: KnobValues = {}): string =>
       runOf(applyKnobs(builtIn, system, { ...knobs, ...more })).hashHex();
     const short = without(scenario, ref.split('.')[1]);

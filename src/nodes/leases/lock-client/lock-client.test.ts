@@ -38,7 +38,28 @@ it('resumes with the traffic, although it finished an update while there was non
       params: { locks: 'locks', storage: 'storage', thinkMs: 400, workMs: 500 },
     },
   };
-  // The first update begins within 200 ms. The second begins at 2 s, and no third can end by 2.9 s.
+  // The first update begins within 200 ms.
   const inputs = [during(300, 2000, 'spike', 'client', 0)];
-  expect(runPlan(nodes, [], { inputs, untilMs: 2900 }).count('storage.writes')).toBe(2);
+  const writesBy = (untilMs: number): number =>
+    runPlan(nodes, [], { inputs, untilMs }).count('storage.writes');
+  expect(writesBy(2400)).toBe(1);
+  expect(writesBy(6000)).toBeGreaterThan(1);
+});
+
+it('queues the further users of a spike, who time out like the first, and leave when it ends', () => {
+  const params = { locks: 'locks', storage: 'storage', thinkMs: 0, workMs: 400, patienceMs: 1000 };
+  const nodes: Nodes = {
+    locks: { kind: 'lock-service' },
+    storage: { kind: 'fenced-storage' },
+    client: { kind: 'lock-client', params },
+  };
+  const pendingAt = (untilMs: number, factor: number): [pending: number, timedOut: number] => {
+    const { count } = runPlan(nodes, [], { inputs: [during(100, 5000, 'spike', 'client', factor)], untilMs });
+    const timedOut = count('client.requests.timedOut');
+    return [count('client.requests.arrived') - count('client.requests.completed') - timedOut, timedOut];
+  };
+  // Each user waits for the 400 ms of each other one.
+  expect(pendingAt(4000, 3)).toEqual([3, 0]);
+  expect(pendingAt(4000, 6)[1]).toBeGreaterThan(0);
+  expect(pendingAt(8000, 6)[0]).toBe(1);
 });

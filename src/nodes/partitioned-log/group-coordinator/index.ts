@@ -69,9 +69,10 @@ function onOutcome(ctx: CoordinatorContext, state: CoordinatorState, end: Ended<
     return;
   }
   state.ends = [...end.answer];
+  const early = state.durable.group === null ? state.waiting.splice(0) : [];
   state.durable.group ??= createGroup(state.ends.length);
   showLag(ctx, state);
-  for (const message of state.waiting.splice(0)) join(ctx, state, message);
+  for (const message of early) join(ctx, state, message);
 }
 
 function showLag(ctx: CoordinatorContext, state: CoordinatorState): void {

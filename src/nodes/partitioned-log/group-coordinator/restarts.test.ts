@@ -39,7 +39,11 @@ describe('[PL33] a restarted consumer is a new member', () => {
 
   it('at each restart, and the members that wait for the rebalance stay in the group', () => {
     const inputs = [RESTART, during(25_000, 26_000, 'kill', 'c1')];
-    expect(runGroup({ sessionTimeoutMs: 10_000 }, inputs)).toEqual({ stallSec: 12, rounds: 1, sessionsEnded: 2 });
+    expect(runGroup({ sessionTimeoutMs: 10_000 }, inputs)).toEqual({
+      stallSec: 12,
+      rounds: 1,
+      sessionsEnded: 2,
+    });
   });
 
   it('also to a coordinator that restarts during the wait', () => {
@@ -51,7 +55,11 @@ describe('[PL33] a restarted consumer is a new member', () => {
 
 describe('[PL34] a static member', () => {
   it('gets its partitions back at its restart, without a rebalance', () => {
-    expect(runGroup({ staticMembership: true }, [RESTART])).toEqual({ stallSec: 2, rounds: 0, sessionsEnded: 0 });
+    expect(runGroup({ staticMembership: true }, [RESTART])).toEqual({
+      stallSec: 2,
+      rounds: 0,
+      sessionsEnded: 0,
+    });
   });
 
   it('keeps its partitions until its session ends when it is removed', () => {

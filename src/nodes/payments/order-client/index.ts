@@ -105,7 +105,13 @@ function newKey(ctx: ClientContext, { durable }: OrderClientState): string {
   return drawKey(ctx.params.keyBits, () => ctx.uniform('keys'));
 }
 
-function begin(ctx: ClientContext, state: OrderClientState, order: number, request: number, user: number): void {
+function begin(
+  ctx: ClientContext,
+  state: OrderClientState,
+  order: number,
+  request: number,
+  user: number,
+): void {
   state.underway.set(order, { request, user, startedAtUs: ctx.nowUs, made: 0, waitedUs: 0 });
   attempt(ctx, state, order);
 }

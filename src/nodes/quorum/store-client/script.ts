@@ -2,7 +2,7 @@
  * Clients that follow one script. All of them have the same operations at the same times, independent of the answers.
  */
 import { US_PER_MS, type Context } from '../../../kernel/index';
-import { paceOf, scripted } from '../../toolkit/client-sessions';
+import { scaleSessions, scripted } from '../../toolkit/client-sessions';
 import { timeUs } from '../../toolkit/params/distribution';
 import type { StoreClientState } from './state';
 import type { storeClientParams } from './params';
@@ -16,11 +16,11 @@ export function purposeIn({ params }: StoreContext, purpose: string, place: numb
 
 /**
  * A session starts an operation now, and the next one after the timeout and a pause. An operation is still open
- * then only if a spike makes the session faster, or the timeout was shortened. It is given up.
+ * then only if the timeout was shortened. It is given up.
  */
 export function goOnByScript(ctx: StoreContext, state: StoreClientState, place: number): void {
   const { timeoutMs, thinkTimeMs, thinkShape } = ctx.params;
   const pauseUs = ctx.sample(purposeIn(ctx, 'pause', place), timeUs(thinkTimeMs, thinkShape, 1));
-  ctx.setTimer('think', (timeoutMs * US_PER_MS + pauseUs) / paceOf(ctx), place);
+  ctx.setTimer('think', (timeoutMs * US_PER_MS + pauseUs) / scaleSessions(ctx).pace, place);
   if (state.durable.open[place] !== null) ctx.cancelCall(state.calls.get(place) ?? 0);
 }

@@ -84,7 +84,11 @@ export function users<C extends UsersContext, S extends Users>(
  * The users of a closed loop under a traffic factor. A spike adds users, because shorter pauses add little load while
  * users mostly wait for answers. `pace`, at most 1, divides the think time and so makes up for the rounding.
  */
-export function scaleUsers(usual: number, factor: number, limit = MAX_USERS): { count: number; pace: number } {
+export function scaleUsers(
+  usual: number,
+  factor: number,
+  limit = MAX_USERS,
+): { count: number; pace: number } {
   const exact = usual * factor;
   const count = factor === 0 ? 0 : Math.min(limit, Math.max(usual, Math.ceil(exact)));
   return { count, pace: factor > 1 ? Math.min(1, exact / count) : factor };

@@ -6,7 +6,15 @@ import { defineNode, ref, type Context, type Ended, type SentRequest } from '../
 import { headerOf, jsonObjectOf, type HttpRequest, type HttpResponse } from '../../../patterns/edge/index';
 import { fateOf, FORGED_TARGET, FORGERIES } from '../../../patterns/web-defences/index';
 import { httpResponseIn } from '../../toolkit/http';
-import { beginAsking, endAsking, MANUAL_USER, noUsers, think, userParams, users } from '../../toolkit/traits/users';
+import {
+  beginAsking,
+  endAsking,
+  MANUAL_USER,
+  noUsers,
+  think,
+  userParams,
+  users,
+} from '../../toolkit/traits/users';
 import { timeout } from '../../toolkit/traits/timeout';
 import { explainResponse } from '../../toolkit/exchanges';
 import { requestAction } from '../../toolkit/request-action';
