@@ -84,7 +84,12 @@ it('shares that add up to more than all are weights', () => {
 
 it('a full route does not hold up the others in the queue of a balancer', () => {
   const begun = draw('clients job balancer service service clients>lb job>lb lb>api');
-  const limits = { 'lb.atOnce': 3, 'clients.writeRatio': 0, 'api-b.serviceTimeMs': 60_000 };
+  const limits = {
+    'lb.atOnce': 3,
+    'clients.writeRatio': 0,
+    'api-b.serviceTimeMs': 60_000,
+    'job.timeoutMs': 0,
+  };
   const { count, quantile } = runSystem(tuned(routed(begun, 'lb', 'api-b'), limits), 9);
   expect(count('requests.timedOut')).toBe(0);
   expect(quantile('responseTimeMs', 0.99)).toBeLessThan(500);

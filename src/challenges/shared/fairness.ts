@@ -18,6 +18,9 @@ export function canonical(data: unknown): string {
   );
 }
 
+/** A design may do without these on any component, at its own risk. */
+const SAFEGUARDS = ['skipsDead', 'outlivesWitness', 'spread', 'returnsAtOnce', 'dropsCancelled'];
+
 const sharesOf = ({ callSettings = {} }: ScenarioNode) =>
   Object.fromEntries(
     Object.entries(callSettings).flatMap(([to, { share = 1 }]) => (share < 1 ? [[to, share] as const] : [])),
@@ -44,7 +47,7 @@ function differences(
       pattern.part !== 'partner' &&
       (links === 'all' || spec.port !== undefined);
     const isAsWanted = coerceValue(spec, own[name]) === coerceValue(spec, wanted[name]);
-    if (isLink || isAsWanted || isListed(free, name)) return [];
+    if (isLink || isAsWanted || isListed([...free, ...SAFEGUARDS], name)) return [];
     return `${name} must be ${JSON.stringify(wanted[name])}, not ${JSON.stringify(own[name])}`;
   });
   const fields = (['operations', 'routing', 'memoryLimitBytes'] as const)

@@ -5,11 +5,6 @@ import type { ScenarioNode } from '../../scenario/system/types';
 
 /** What the palette set, or else the default of the kind. A key is a parameter, or `kind.parameter`. */
 const FORMER_VALUES: Readonly<Partial<Record<string, readonly ParamValue[]>>> = {
-  skipsDead: [false],
-  dropsCancelled: [false],
-  outlivesWitness: [false],
-  returnsAtOnce: [false],
-  spread: ['first', 'byKey'],
   limitFields: ['draft06'],
   'traffic-source.timeoutMs': [10_000],
   'autoscaler.rule': ['utilisation'],

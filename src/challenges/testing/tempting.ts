@@ -182,10 +182,14 @@ export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>
       },
       cache: { part: 'cache' },
     },
-    'three caches, and the dead one is asked for ever': {
+    'three caches, and every call to the dead one waits a second': {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
-      api: { part: 'service', count: 6, params: { data: 'cache db', skipsDead: false } },
+      api: {
+        part: 'service',
+        count: 6,
+        params: { data: 'cache db', skipsDead: false, cacheTimeoutMs: 1000 },
+      },
       cache: { part: 'cache', count: 3 },
     },
   },

@@ -249,12 +249,13 @@ export const HARD: readonly Challenge[] = [
         of: 'count',
         metric: 'db.writes',
         over: 'requests.completed',
-        between: [0, 40],
+        between: [0, 55],
         atLeast: 100,
       },
     ],
     budget: 470,
-    untilSec: 40,
+    // The votes that a crashed worker held come back after the queue's visibility timeout of 30 s.
+    untilSec: 55,
     hints: [
       'Must a vote be counted before the voter gets a response?',
       'Where are the votes while they wait?',

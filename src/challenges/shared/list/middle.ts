@@ -216,14 +216,14 @@ export const MIDDLE: readonly Challenge[] = [
     budget: 600,
     untilSec: 18,
     hints: [
-      'How long does a worker wait for a cache that is dead?',
+      'Where do the reads go while a cache is dead?',
       'What share of the keys should be lost with one server?',
-      'Take 3 cache servers, and 6 servers with a call timeout of 200 ms.',
+      'Take 3 cache servers, and 6 servers.',
     ],
     reference: {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
-      api: { part: 'service', count: 6, params: { data: 'cache db', downstreamTimeoutMs: 200 } },
+      api: { part: 'service', count: 6, params: { data: 'cache db' } },
       cache: { part: 'cache', count: 3 },
     },
     lesson:

@@ -69,8 +69,8 @@ describe('settings of calls', () => {
         ],
         ['2s crash cache'],
       );
-    expect(shop().errors).toBeGreaterThan(200);
-    expect(shop({ callSettings: { cache: { timeoutMs: 50 } } }).errors).toBe(0);
+    expect(shop().errors).toBe(0);
+    expect(shop({ callSettings: { cache: { timeoutMs: 1000 } } }).errors).toBeGreaterThan(200);
   });
 
   it('own connections keep a bank that hangs from failing reads', () => {

@@ -125,7 +125,7 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
   ['api.retry has no effect: api calls no other component', [clients('api'), api({ retry: true })]],
   [
     'scaler.balancer has no effect while scaler.rule is backlog',
-    [apis(), part('lb', 'balancer'), scaler({ balancer: 'lb' })],
+    [apis(), part('lb', 'balancer'), scaler({ rule: 'backlog', balancer: 'lb' })],
   ],
   ['scaler cannot scale', [clients('api'), api(), scaler({ rule: 'utilisation' })]],
   [
@@ -173,7 +173,7 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
     ],
   ],
   [
-    'router.directory has no effect while planner.scheme is range',
+    'router.directory has no effect while planner.scheme is hash',
     [
       part('router', 'shard-router', { shards: 'db', directory: 'planner' }),
       team('db', 2, 'shard', { planner: 'planner' }),
@@ -187,6 +187,14 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
     lacks.filter((lack) => lack.includes(words)),
     lacks.join('\n'),
   ).toHaveLength(1);
+});
+
+it('names a cache that is too far away to respond within the cache timeout', () => {
+  const system = systemOf(clients('api'), api({ data: 'cache db' }), part('cache', 'cache'), db);
+  const at = (latencyMs: number): string[] =>
+    lacksIn({ ...system, links: [{ between: ['api', 'cache'], latencyMs }] });
+  expect(at(5)).toEqual([]);
+  expect(at(30)).toEqual([expect.stringMatching(/^A round trip to cache takes 60 ms.*api\.cacheTimeoutMs/)]);
 });
 
 it('says nothing about what an input sets later', () => {

@@ -2,6 +2,8 @@
 import { parseParamTarget, type Input } from '../../../kernel/shared/input';
 import type { Model, ModelNode } from '../../../kernel/model';
 import { isRelevant, namesIn } from '../../../kernel/shared/params';
+import { US_PER_MS } from '../../../kernel/shared/time';
+import { entryOf, type ServiceTables } from '../../../nodes/toolkit/shared/operations';
 import { CAPS, describeZoneBlindness } from './caps';
 import { companionLacks } from './companions';
 import { idleDrain, idleSettings, idleTables } from './idle-settings';
@@ -32,6 +34,7 @@ export function lacksOf(
         ...own.flatMap((wire) => wrongWire(wire, own) ?? []),
         ...companionLacks(node, own, wires),
         ...reachedCaps(node, model, turned),
+        ...(turned.includes('cacheTimeoutMs') ? [] : distantCaches(node, own, model)),
         ...idleParams(node, turned),
         ...idleSettings({ node, model, wires }, turned),
         ...(drained.includes(node.id) ? idleDrain({ node, model, wires }) : []),
@@ -68,6 +71,21 @@ function reachedCaps({ params }: ModelNode, { nodes }: Model, turned: readonly s
     const says = param in params && !turned.includes(param) && CAPS[param](params, sources);
     const verb = param.endsWith('TimeMs') ? 'Lower' : 'Raise';
     return says ? `{me} ${says}. ${verb} {me}.${param}.` : [];
+  });
+}
+
+function distantCaches({ id, params, tables }: ModelNode, own: readonly Wire[], { links }: Model): string[] {
+  const data = own.filter(({ param }) => param === 'data');
+  const caches = data.filter(({ to }) => to[0].kind.kind === 'cache');
+  if (caches.length === data.length || !params.cacheTimeoutMs) return [];
+  return caches.flatMap(({ name, to: [cache] }) => {
+    const ways = links.filter(({ from, to }) => [from, to].every((end) => end === id || end === cache.id));
+    const tripMs = ways.reduce((sum, { latencyUs }) => sum + latencyUs.mean, 0) / US_PER_MS;
+    const hasOwn =
+      entryOf((tables as ServiceTables | undefined)?.callSettings, name)?.timeoutMs !== undefined;
+    return !hasOwn && tripMs >= Number(params.cacheTimeoutMs)
+      ? `A round trip to ${name} takes ${tripMs} ms, so the calls of {me} time out. Raise {me}.cacheTimeoutMs.`
+      : [];
   });
 }
 
