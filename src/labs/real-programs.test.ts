@@ -106,6 +106,10 @@ describe('HAProxy', PATIENT, () => {
   ])('%s, independent draws %s: %j are queued, and %j fail', (strategy, isIndependent, queued, failed) => {
     const knobs = {
       ...balancingLesson.opening,
+      // HAProxy was measured without timeouts, before servers that queued every request.
+      'clients.timeoutMs': 0,
+      'lb.serverTimeoutMs': 0,
+      'servers.queueCapacity': 1000,
       'lb.strategy': strategy,
       'lb.withReplacement': isIndependent,
     };

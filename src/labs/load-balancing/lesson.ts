@@ -4,9 +4,10 @@ import { leastConnections, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening: {
-    'clients.timeoutMs': 0,
-    'lb.serverTimeoutMs': 0,
-    'servers.queueCapacity': 1000,
+    // A request takes three times the work that it takes in the experiments, so timeouts and queues are longer too.
+    'clients.timeoutMs': 3000,
+    'lb.serverTimeoutMs': 3000,
+    'servers.queueCapacity': 40,
     'servers.workers': 6,
     'servers.serviceTimeMs': 300,
     'servers.serviceShape': 'erlang4',
@@ -19,11 +20,11 @@ export const lesson: FixLesson = {
   chart: { title: 'Queue depth', says: 'queued at s3' },
   break: {
     button: 'Make s3 slow',
-    inputs: ['0s slow s3 10'],
+    inputs: ['0s slow s3 5'],
     words: {
-      trouble: 's3 is ten times slower',
+      trouble: 's3 is five times slower',
       during:
-        '{s3} is ten times slower, but {lb} still gives it every fourth request. In its queue: {#total request|requests}.',
+        '{s3} is five times slower, but {lb} still gives it every fourth request. In its queue: {#total request|requests}.',
       outcome:
         'Round robin does not look at load. {s3} still gets its quarter, and its queue has grown to {#total request|requests}.',
     },

@@ -22,6 +22,14 @@ const BY_CLIENT = ['ip-hash', 'ring-hash'];
 /** The variant *Weighted round robin* opens with a heavier s1. Here the weights follow the machines. */
 const knobs = { 's1.weight': 1 };
 
+/** A timeout would cap p99 at the same value for every policy, and a full queue would hide the longest waits. */
+const latencyKnobs = {
+  ...knobs,
+  'clients.timeoutMs': 60_000,
+  'lb.serverTimeoutMs': 60_000,
+  'servers.queueCapacity': 1000,
+};
+
 const given = ['servers.workers', 'servers.serviceTimeMs', 'clients.clients', 'clients.timeoutMs'];
 
 const servers: SituationNumber = {
@@ -69,7 +77,7 @@ export const situations: readonly SituationTemplate[] = [
       },
     ],
     distances: 'real',
-    knobs,
+    knobs: latencyKnobs,
     given,
     assumes:
       'A policy that watches load may send an extremely slow server so few requests that the percentile misses them.',
@@ -139,7 +147,7 @@ export const situations: readonly SituationTemplate[] = [
     ],
     distances: 'real',
     // Where a hash puts the busiest clients is luck that no seed changes, so all are equally busy.
-    knobs: { ...knobs, 'clients.clientSkew': 0 },
+    knobs: { ...latencyKnobs, 'clients.clientSkew': 0 },
     given,
     run: (numbers, system) => ({
       victims: system.present('servers'),
