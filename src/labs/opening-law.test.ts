@@ -31,29 +31,28 @@ describe('after a crash or an isolation', { timeout: isLong ? 3_600_000 : 120_00
     const { lab } = await openLab(id);
     const lesson = (await loadLesson(id)) ?? expect.fail();
     const variants = variantsOf(lesson).slice(0, isLong ? undefined : 1);
-    const declarations = [lesson, ...variants].flatMap((owner) =>
-      (owner.expectedFailures ?? []).flatMap((one) => one.of.map((of) => ({ ...one, of: [of], owner }))),
+    // Variants that share a declaration need it if any of them does.
+    const unneeded = new Set(
+      [lesson, ...variants]
+        .flatMap(({ expectedFailures = [] }) => expectedFailures)
+        .flatMap(({ of, why }) => of.map((one) => `${one}: ${why}`)),
     );
-    const needed = new Set<(typeof declarations)[number]>();
     const unexpected: string[] = [];
     for (const variant of variants) {
       const model = modelOf(lab, lesson, variant);
       const judge = judgeOf(model);
-      const declared = declarations.filter(({ owner }) => owner === lesson || owner === variant);
+      const declared = [lesson, variant].flatMap(({ expectedFailures = [] }) => expectedFailures);
       const command = `run ${id}${variant.id && ` --variant ${variant.id}`}`;
       for (const trial of trialsOf(model, variant, SEED).filter((_, i) => isLong || i % TRIAL_STEP === 0))
         for (const failure of judge(trial)) {
           const expected = declared.find((one) => isExpected(one, trial, failure));
-          if (expected) needed.add(expected);
+          if (expected) unneeded.delete(`${failure.of}: ${expected.why}`);
           else unexpected.push(`${command} --input '${inputOf(trial)}': ${failure.of}: ${failure.detail}`);
         }
     }
     expect.soft(unexpected).toEqual([]);
     // Only all trials together show that a declaration is no longer needed.
-    if (isLong)
-      expect(declarations.filter((one) => !needed.has(one)).map(({ of, why }) => `${of[0]}: ${why}`)).toEqual(
-        [],
-      );
+    if (isLong) expect([...unneeded]).toEqual([]);
   });
 
   it('the law notices requests that hang, also behind a client that has given up', () => {

@@ -7,6 +7,7 @@ export const lesson: FixLesson = {
     'exporter.users': 0,
     'clerks.users': 0,
     'supplier.users': 0,
+    // The lesson is about what clients do with a status, so they begin by doing nothing.
     'shoppers.retry': false,
     'shoppers.breaker': false,
     'shoppers.revalidates': false,

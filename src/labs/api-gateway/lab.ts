@@ -52,13 +52,11 @@ export const lab: Lab = {
           auth: 'auth',
           addressLimit: true,
           userLimit: true,
-          limitFields: 'draft10',
           breaker: true,
           // One of two servers may fail without opening the breaker of their route.
           breakerFailureRatio: 0.8,
           retry: true,
           retryAttempts: 2,
-          dropsCancelled: true,
         },
       },
       {
@@ -72,7 +70,7 @@ export const lab: Lab = {
         id: 'orders',
         kind: 'balancer',
         at: [600, 260],
-        params: { servers: 'order-servers', serverTimeoutMs: 800, dropsCancelled: true },
+        params: { servers: 'order-servers', serverTimeoutMs: 800 },
       },
       ...orderServers,
     ],

@@ -114,7 +114,7 @@ export const variants: Variants = {
           url: 'https://sre.google/sre-book/addressing-cascading-failures/',
         },
       },
-      knobs: { ...inAllStages('shed'), 'reader.relaysRejections': true, 'parser.relaysRejections': true },
+      knobs: inAllStages('shed'),
       when: inAllStages('shed'),
       code: ['offer'],
     },

@@ -38,7 +38,7 @@ export const lab: Lab = {
         id: 'lb',
         kind: 'balancer',
         at: [280, 180],
-        params: { servers: 'apps', strategy: 'random', serverTimeoutMs: 3000, dropsCancelled: true },
+        params: { servers: 'apps', strategy: 'random', serverTimeoutMs: 3000 },
       },
       ...apps.map((n, i) => ({
         id: `app${n}`,
@@ -53,7 +53,6 @@ export const lab: Lab = {
           ttlMs: 10_000,
           lookupTimeMs: 1,
           timeoutMs: 1500,
-          dropsCancelled: true,
         },
       })),
       {

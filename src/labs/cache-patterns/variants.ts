@@ -117,6 +117,13 @@ export const variants: Variants = {
       keywords: ['write-back'],
       knobs: {},
       when: { 'app.strategy': 'writeBehind' },
+      expectedFailures: [
+        {
+          of: ['acknowledged-writes-survive', 'no-stale-read'],
+          after: ['cache'],
+          why: 'A crash loses the writes that the cache has acknowledged but not flushed. Step 1 shows that.',
+        },
+      ],
       code: ['handleWrite', 'readThrough'],
     },
     writeThrough,

@@ -1,5 +1,11 @@
 import type { Opening } from '../../scenario/lab/types';
-import type { KnobConditions, Variant, VariantFault, Variants } from '../../scenario/lab/variants';
+import type {
+  ExpectedFailure,
+  KnobConditions,
+  Variant,
+  VariantFault,
+  Variants,
+} from '../../scenario/lab/variants';
 import { overview } from './overview';
 import { FLEET_LOCK, RFC_5861, situations } from './situations';
 
@@ -41,6 +47,18 @@ const tallCache: Opening = {
   opened: overview.opened?.map((card) => (card.id === 'cache' ? { ...card, high: 4.2 } : card)),
 };
 
+const ENDLESS_STAMPEDE: ExpectedFailure = {
+  of: ['errors'],
+  after: ['cache'],
+  why: 'Every miss queries the database, so each load times out in its queue, and the empty cache never refills.',
+};
+
+const UNREACHABLE_LOCK: ExpectedFailure = {
+  of: ['one-load-at-a-time'],
+  after: ['cache', 'apps'],
+  why: 'The lock is in the cache. A server that cannot reach the cache loads the key without it.',
+};
+
 export const lock: Variant = {
   id: 'lock',
   title: 'Lock',
@@ -50,6 +68,7 @@ export const lock: Variant = {
   keywords: ['mutex'],
   knobs: { 'apps.loading': 'lock' },
   when: { ...UNMIXED, 'apps.loading': 'lock' },
+  expectedFailures: [UNREACHABLE_LOCK],
   keeps,
   fault: slowReload,
   code: ['chooseLoader'],
@@ -82,6 +101,7 @@ export const variants: Variants = {
       brief: 'Every miss loads.',
       knobs: {},
       when: { ...UNMIXED, 'apps.loading': 'everyone' },
+      expectedFailures: [ENDLESS_STAMPEDE],
       keeps,
       code: ['chooseLoader'],
       exception: { kind: 'baseline', says: 'Enough where no key is hot.' },
@@ -97,6 +117,7 @@ export const variants: Variants = {
       chooseWhen: { says: 'an expired value is better than a wait', source: RFC_5861 },
       knobs: { 'apps.loading': 'lock', 'cache.graceMs': 20_000 },
       when: { ...UNMIXED, 'cache.graceMs': { above: 0 } },
+      expectedFailures: [UNREACHABLE_LOCK],
       keeps,
       // An entry gets its grace period, like its TTL, when it is stored.
       restarts: true,
@@ -113,6 +134,7 @@ export const variants: Variants = {
       keywords: ['XFetch', 'probabilistic early expiration'],
       knobs: { 'apps.loading': 'lock', 'cache.ttlMs': 6000, 'cache.earlyRefresh': 1 },
       when: { ...UNMIXED, 'cache.earlyRefresh': { above: 0 }, 'cache.ttlMs': { above: 0 } },
+      expectedFailures: [UNREACHABLE_LOCK],
       keeps,
       restarts: true,
       // It cannot foresee an expiry by hand.
@@ -130,6 +152,7 @@ export const variants: Variants = {
       keywords: ['cache warming', 'preloading'],
       knobs: { 'apps.warmKeys': 8 },
       when: { ...UNMIXED, 'apps.loading': 'everyone', 'apps.warmKeys': { above: 1 } },
+      expectedFailures: [ENDLESS_STAMPEDE],
       restarts: true,
       diagram: tallCache,
       fault: { button: 'Force a cold start', inputs: coldStart },

@@ -47,7 +47,6 @@ export const lab: Lab = {
           virtualNodes: 20,
           heavy: 'node-0',
           operationMs: 0.1,
-          dropsCancelled: true,
         },
       },
       ...nodes,

@@ -65,7 +65,6 @@ export const lab: Lab = {
           failureRatio: 0.1,
           ejectionMs: 30_000,
           roundsEjectedDown: true,
-          dropsCancelled: true,
         },
       },
       { id: 'ops', kind: 'orchestrator', at: [270, 380], params: { servers: 'servers', balancer: 'lb' } },

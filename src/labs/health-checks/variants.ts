@@ -62,6 +62,13 @@ export const variants: Variants = {
       chooseWhen: { says: 'a process can hang without exiting', source: KUBERNETES },
       knobs: { ...readiness.knobs, 'ops.restarts': true, 'ops.livenessFailures': 2 },
       when: { ...readiness.when, 'ops.restarts': true },
+      expectedFailures: [
+        {
+          of: ['never-all-restarted'],
+          after: ['ops'],
+          why: 'An orchestrator whose probes are lost restarts healthy servers. An experiment shows that.',
+        },
+      ],
       code: ['onLivenessProbe', 'onReadinessProbe'],
     },
     outlierEjection,

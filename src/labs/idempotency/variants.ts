@@ -1,9 +1,15 @@
-import type { Variant, VariantFault, Variants } from '../../scenario/lab/variants';
+import type { ExpectedFailure, Variant, VariantFault, Variants } from '../../scenario/lab/variants';
 import { AMAZON, IDEMPO, situations } from './situations';
 
 export const NO_KEYS: Variant['knobs'] = { 'payments.keys': 'none' };
 
 const RESTART: VariantFault = { button: 'Crash pay1 for 1.5 s', inputs: ['0s..1.5s crash pay1'] };
+
+const KEY_APART_FROM_CHARGE: ExpectedFailure = {
+  of: ['charged-once'],
+  after: ['payments', 'ledger'],
+  why: 'The key and the charge are not one transaction, so a retry can find the charge made and no key.',
+};
 
 export const inDatabase: Variant = {
   id: 'keys-in-database',
@@ -22,6 +28,7 @@ export const inMemory: Variant = {
   brief: 'Per instance; lost in a crash.',
   chooseWhen: { says: 'one process runs, and may lose its keys', source: IDEMPO },
   knobs: { 'payments.keys': 'memory' },
+  expectedFailures: [KEY_APART_FROM_CHARGE],
   fault: RESTART,
   code: ['checkKey', 'saveResponse'],
 };
@@ -39,6 +46,7 @@ export const onDisk: Variant = {
     },
   },
   knobs: { 'payments.keys': 'disk' },
+  expectedFailures: [KEY_APART_FROM_CHARGE],
   fault: RESTART,
   code: ['checkKey', 'saveResponse'],
 };
@@ -63,6 +71,12 @@ export const variants: Variants = {
       exception: { kind: 'baseline', says: 'Nothing detects a repeated request.' },
       knobs: {},
       when: NO_KEYS,
+      expectedFailures: [
+        {
+          of: ['charged-once', 'repeats-answered-alike'],
+          why: 'Nothing detects the retry of a payment that was charged. That is the subject of the lab.',
+        },
+      ],
     },
     inDatabase,
     inMemory,

@@ -16,7 +16,7 @@ function level(
     id,
     kind: 'cache-level',
     at,
-    params: { next, capacity, ttlMs, lookupTimeMs: 1, dropsCancelled: true, ...params },
+    params: { next, capacity, ttlMs, lookupTimeMs: 1, ...params },
   };
 }
 

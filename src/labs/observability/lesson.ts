@@ -3,8 +3,15 @@ import { PAY_FAILS } from './situations';
 import { lessonDiagram, tailSampling, variants } from './variants';
 
 export const lesson: FixLesson = {
-  opening: { 'front.sampleRatio': 0.1, 'clients.ratePerSec': 20, 'collector.waitMs': 1500 },
+  opening: { 'front.sampleRatio': 0.1, 'clients.ratePerSec': 20 },
   variants,
+  expectedFailures: [
+    {
+      of: ['alert-in-time'],
+      after: ['clients'],
+      why: 'Metrics of servers cannot count requests that never reach them.',
+    },
+  ],
   picture: { opening: lessonDiagram },
   invitation: {
     is: 'A trace shows where a request spent its time. front traces one request in ten.',

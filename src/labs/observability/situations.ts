@@ -87,7 +87,6 @@ const paymentsFail: SituationTemplate = {
   },
 };
 
-/** The decision wait is the collector's default. The lesson has half of it. */
 const slowOrders: SituationTemplate = {
   id: 'slow-orders',
   title: 'Trace a slow request',
@@ -99,7 +98,6 @@ const slowOrders: SituationTemplate = {
       unit: 'ms',
       from: 100,
       to: 30_000,
-      default: 3000,
       setting: 'collector.waitMs',
     },
     hopDelay,

@@ -31,6 +31,13 @@ export const tailSampling: Variant = {
   when: { 'services.logs': false, 'front.sampleRatio': { above: 0 }, 'collector.samplesTail': true },
   figure: { says: 'error traces kept', metric: 'collector.errorsKept', stat: 'count' },
   code: ['sampleAtTail'],
+  expectedFailures: [
+    {
+      of: ['errors-are-kept'],
+      after: ['front'],
+      why: 'Sampling keeps only the spans that arrive, and an isolated service loses its own.',
+    },
+  ],
 };
 
 export const structuredLogs: Variant = {

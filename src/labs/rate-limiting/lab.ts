@@ -15,8 +15,6 @@ const gateways: ScenarioNode[] = [1, 2, 3, 4].map((i) => ({
     limiterLimit: 20,
     limiterWindowMs: 4000,
     limiterBurst: 20,
-    limitFields: 'draft10',
-    dropsCancelled: true,
   },
 }));
 
@@ -50,7 +48,12 @@ export const lab: Lab = {
         at: [0, 290],
         params: { to: 'lb', ratePerSec: 2, arrivals: 'even', firstClient: 99, clients: 1, timeoutMs: 3000 },
       },
-      { id: 'lb', kind: 'balancer', at: [280, 170], params: { servers: 'gateways', dropsCancelled: true } },
+      {
+        id: 'lb',
+        kind: 'balancer',
+        at: [280, 170],
+        params: { servers: 'gateways', serverTimeoutMs: 15_000 },
+      },
       ...gateways,
       {
         id: 'store',

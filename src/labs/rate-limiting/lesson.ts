@@ -4,6 +4,13 @@ import { sharedCounters, tokenBucket, diagrams, variants } from './variants';
 
 export const lesson: FixLesson = {
   variants,
+  expectedFailures: [
+    {
+      of: ['limit-holds', 'no-crowded-window'],
+      after: ['store'],
+      why: 'Without their counters, the gateways fail open: they admit every request.',
+    },
+  ],
   diagrams,
   opening: {
     'gateways.limiter': false,

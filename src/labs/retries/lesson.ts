@@ -6,6 +6,7 @@ export const lesson: FixLesson = {
   opening: {
     'clients.retryBackoff': 'immediate',
     'clients.retryBudget': false,
+    // A storm needs a queue in which requests outlast their timeout.
     'api.queueCapacity': 10000,
     // The updaters are not in the first picture. Their conflicts would set the response time.
     'updaters.updaters': 1,

@@ -1,5 +1,6 @@
 import type { Opening } from '../../scenario/lab/types';
 import type {
+  ExpectedFailure,
   KnobConditions,
   SettingDiagram,
   Variant,
@@ -32,6 +33,11 @@ const WITH_WAITS_AND_BUDGET: Opening = {
 const SHORT_OUTAGE: VariantFault = {
   button: 'Fail the API for 1.2 s',
   inputs: ['0s..1.2s set api.failureRatio 1'],
+};
+
+const RETRY_STORM: ExpectedFailure = {
+  of: ['errors'],
+  why: 'Without a budget, retries keep the API overloaded after the fault has ended. That is the subject of the lab.',
 };
 
 export const retryBudget: Variant = {
@@ -69,6 +75,7 @@ export const variants: Variants = {
       chooseWhen: { says: 'a user waits, and overload is unlikely', source: TRANSIENT_FAULTS },
       knobs: {},
       when: { ...NO_BUDGET, 'clients.retryBackoff': 'immediate' },
+      expectedFailures: [RETRY_STORM],
     },
     retryBudget,
     {
@@ -79,6 +86,7 @@ export const variants: Variants = {
       chooseWhen: { says: 'there are few clients', source: BACKOFF },
       knobs: { 'clients.retryBackoff': 'exponential', 'clients.retryBaseMs': 500 },
       when: { ...NO_BUDGET, 'clients.retryBackoff': 'exponential' },
+      expectedFailures: [RETRY_STORM],
       diagram: WITH_WAITS,
       fault: SHORT_OUTAGE,
       code: ['backoffUs', 'judgeRetry'],
@@ -92,6 +100,7 @@ export const variants: Variants = {
       keywords: ['full jitter'],
       knobs: FULL_JITTER,
       when: { ...NO_BUDGET, 'clients.retryBackoff': JITTERED },
+      expectedFailures: [RETRY_STORM],
       diagram: WITH_WAITS,
       fault: SHORT_OUTAGE,
       code: ['backoffUs', 'judgeRetry'],

@@ -40,7 +40,8 @@ export const lab: Lab = {
         id: 'clients',
         kind: 'session-clients',
         at: [0, 284],
-        params: { to: 'lb', alsoTo: 'big', ratePerSec: 14, clients: 60 },
+        // The experiments and the tour compare the two systems under the same requests.
+        params: { to: 'lb', alsoTo: 'big', mirrors: true, ratePerSec: 14, clients: 60 },
       },
       {
         id: 'big',
@@ -56,7 +57,6 @@ export const lab: Lab = {
           servers: 'servers',
           strategy: 'leastConnections',
           serverTimeoutMs: 10_000,
-          dropsCancelled: true,
         },
       },
       ...servers,

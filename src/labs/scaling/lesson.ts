@@ -2,17 +2,16 @@ import type { FixLesson } from '../../scenario/lab/lesson';
 import { stateless, diagrams, variants } from './variants';
 
 const STICKY_SESSIONS = {
+  'clients.mirrors': false,
   'servers.inMemory': true,
   'big.inMemory': true,
   'lb.strategy': 'ipHash',
   'autoscaler.on': false,
 };
 
-const ONE_SYSTEM = { 'clients.mirrors': false, ...STICKY_SESSIONS };
-
 export const lesson: FixLesson = {
   // The autoscaler and the job are not in the diagram, so they send nothing until they are used.
-  opening: ONE_SYSTEM,
+  opening: STICKY_SESSIONS,
   variants,
   diagrams,
   invitation: {

@@ -112,6 +112,8 @@ export const variants: Variants = {
       keywords: ['target tracking', 'elastic scaling'],
       knobs: {
         ...stateless.knobs,
+        // IP hash would overload single servers of a fleet that has just shrunk.
+        'lb.strategy': 'leastConnections',
         'autoscaler.on': true,
         'autoscaler.min': 2,
         'autoscaler.extra': 6,

@@ -48,7 +48,6 @@ export const lab: Lab = {
           looksUpAt: 'registry',
           probes: false,
           serverTimeoutMs: 1000,
-          dropsCancelled: true,
         },
       },
       {

@@ -4,6 +4,13 @@ import { SERVER_SIDE, serverSideDiagram, shortLeases, variants } from './variant
 export const lesson: FixLesson = {
   opening: { 'registry.leaseMs': 12_000, ...SERVER_SIDE },
   variants,
+  expectedFailures: [
+    {
+      of: ['healthy-stay-listed'],
+      after: ['registry'],
+      why: 'A registry that hears no heartbeats takes every instance for dead. Step 3 shows that.',
+    },
+  ],
   picture: { opening: serverSideDiagram },
   invitation: {
     is: 'The registry lists the servers that send it heartbeats. The balancer calls them.',

@@ -44,7 +44,7 @@ export const lab: Lab = {
         id: 'edge',
         kind: 'edge-filter',
         at: [340, 110],
-        params: { to: 'shop', filters: false, dropsCancelled: true },
+        params: { to: 'shop', filters: false },
       },
       {
         id: 'shop',

@@ -1,7 +1,13 @@
 import type { KnobValues } from '../../scenario/model/build';
 import type { Opening } from '../../scenario/lab/types';
-import type { Variant, VariantFault, Variants } from '../../scenario/lab/variants';
+import type { ExpectedFailure, Variant, VariantFault, Variants } from '../../scenario/lab/variants';
 import { cheatSheet, CSRF, INJECTION, situations, XSS } from './situations';
+
+const LOST_TOKENS: ExpectedFailure = {
+  of: ['honest-are-served'],
+  after: ['shop'],
+  why: 'The shop keeps its CSRF tokens in memory, so open forms fail once after a crash. An experiment shows that.',
+};
 
 export const NO_DEFENCES: KnobValues = {
   'shop.binds': false,
@@ -137,6 +143,7 @@ export const csrfToken: Variant = {
     source: cheatSheet('Cross-Site Request Forgery Prevention'),
   },
   waives: allBut('forgery'),
+  expectedFailures: [LOST_TOKENS],
   keywords: ['synchronizer token', 'anti-forgery token'],
   ...exactly({ 'shop.csrfTokens': true }),
   diagram: browserDiagram,
@@ -168,6 +175,7 @@ export const variants: Variants = {
     csrfToken,
     {
       id: 'defence-in-depth',
+      expectedFailures: [LOST_TOKENS],
       title: 'Bind, sanitise, CSP, token',
       summary: 'Parameterised queries, sanitising, a content security policy and CSRF tokens work together.',
       brief: 'Each attack meets its own layer.',

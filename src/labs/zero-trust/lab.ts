@@ -38,7 +38,8 @@ export const lab: Lab = {
           fetchMs: 3000,
           policy: 'policy',
           audit: 'audit',
-          dropsCancelled: true,
+          // Enough for the audit log to be down for over five minutes.
+          recordsKept: 10_000,
         },
       },
       { id: 'auth', kind: 'auth-service', at: [600, 0], params: { ...helper, tokenSec: 20 } },

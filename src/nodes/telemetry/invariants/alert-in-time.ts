@@ -11,6 +11,8 @@ interface Memo {
   lookAtUs: number;
   /** Since when clients fail too often while no alert fires; Infinity when they do not. */
   unnoticedSinceUs: number;
+  /** An alert has fired since clients began to fail too often. It may end before their last timeouts. */
+  hasAlerted: boolean;
   broken: string;
   trail: Trail;
 }
@@ -27,7 +29,13 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'When the real error rate of clients is at twice the burn rate threshold, an alert fires within 6 s and two scrapes.',
   on: ['timer'],
-  init: () => ({ truth: [], lookAtUs: 0, unnoticedSinceUs: Infinity, trail: createTrail() }),
+  init: () => ({
+    truth: [],
+    lookAtUs: 0,
+    unnoticedSinceUs: Infinity,
+    hasAlerted: false,
+    trail: createTrail(),
+  }),
   check: (memo, world) => {
     if (memo.broken === '' && world.nowUs >= memo.lookAtUs) look(memo, world);
   },
@@ -44,7 +52,9 @@ function look(memo: Memo, { nodes, metrics, nowUs }: SeenWorld): void {
   const { answered, givenUp } = cohortsBetween(metrics, 0, Infinity);
   addSample(memo.truth, nowUs, { requests: answered + givenUp, errors: givenUp, buckets: [] }, rule.windowUs);
   const store = stateOf(node, METRICS_STORE);
-  const isUnnoticed = isBurning(burnOf([memo.truth], rule, nowUs), rule) && !(store && isAlerting(store));
+  const isOutage = isBurning(burnOf([memo.truth], rule, nowUs), rule);
+  memo.hasAlerted = isOutage && (memo.hasAlerted || (!!store && isAlerting(store)));
+  const isUnnoticed = isOutage && !memo.hasAlerted;
   memo.unnoticedSinceUs = isUnnoticed ? Math.min(memo.unnoticedSinceUs, nowUs) : Infinity;
   const forUs = nowUs - memo.unnoticedSinceUs;
   if (forUs < GRACE_US + 2 * params.scrapeMs * US_PER_MS) return;
