@@ -114,9 +114,9 @@ function watchPending(sim: Simulation, beforeUs: number): () => string[] {
     });
 }
 
-/** Three standard deviations of the difference between two Poisson counts. */
+/** Three standard deviations of the difference between two Poisson counts. A count of 0 may have a mean of 1. */
 function noiseOf(count: number): number {
-  return 3 * Math.sqrt(2 * count);
+  return 3 * Math.sqrt(2 * Math.max(1, count));
 }
 
 /** Returns a function that runs a trial. All its trials share one baseline. */
