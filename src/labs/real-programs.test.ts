@@ -106,7 +106,7 @@ describe('HAProxy', PATIENT, () => {
   ])('%s, independent draws %s: %j are queued, and %j fail', (strategy, isIndependent, queued, failed) => {
     const knobs = {
       ...balancingLesson.opening,
-      // HAProxy was measured without timeouts, before servers that queued every request.
+      // In the measurement, the queue grew beyond the lesson's bound, and requests waited longer than its timeouts.
       'clients.timeoutMs': 0,
       'lb.serverTimeoutMs': 0,
       'servers.queueCapacity': 1000,

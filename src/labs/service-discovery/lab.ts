@@ -61,6 +61,8 @@ export const lab: Lab = {
           serviceTimeMs: 2,
           downstream: 'instances',
           looksUpAt: 'registry',
+          // The lab is about the registry's list, so neither caller checks health by itself.
+          skipsDead: false,
         },
       },
       ...instances,

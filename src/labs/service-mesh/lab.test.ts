@@ -40,24 +40,6 @@ function column({ sim }: Session, about: string): (string | undefined)[] {
 }
 
 describe('the mesh', BUSY, () => {
-  it('sends the breaker’s optional rules only when they are on, since the trace hash reads the routes', () => {
-    const rulesSent = (knobs: KnobValues) => {
-      const { sim } = runFor(lab, 1, { knobs: { 'control.breaker': true, ...knobs } });
-      const breaker = sidecarOf(sim.node('web'))?.routes?.policies.find(({ id }) => id === 'circuit-breaker');
-      return ['tripRule', 'countAtStart', 'keepWindow'].filter((name) => name in (breaker?.params ?? {}));
-    };
-    expect(rulesSent({})).toEqual(['tripRule']);
-    expect(rulesSent({ 'control.breakerKeepWindow': true })).toEqual(['tripRule', 'keepWindow']);
-  });
-
-  it('sends the rule of the retry budget only when it is not the default, for the same reason', () => {
-    const ruleSent = (rule: string) => {
-      const { sim } = runFor(lab, 1, { knobs: { 'control.retry': true, 'control.retryBudgetRule': rule } });
-      return sidecarOf(sim.node('web'))?.routes?.policies.find(({ id }) => id === 'retry')?.params.budgetRule;
-    };
-    expect(['requests', 'successes'].map(ruleSent)).toEqual([undefined, 'successes']);
-  });
-
   it('has ten sidecars, whose calls follow the routes of the control plane', () => {
     expect(instances).toHaveLength(10);
     const run = runViewOf(

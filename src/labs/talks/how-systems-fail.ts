@@ -22,24 +22,24 @@ const level = (metric: string, value: number): Fact => ({
 });
 
 const balancer = { lab: 'load-balancing', knobs: balancerLesson.opening };
-const slowServer = { ...balancer, inputs: ['10.1s slow s3 10'], atSec: 18 };
+const slowServer = { ...balancer, inputs: ['10.1s slow s3 5'], atSec: 18 };
 const SLOW_SERVER: RunSlide[] = [
   {
     ...balancer,
     atSec: 10,
     caption: 'Four servers take turns. What if one of them gets slow?',
     notes:
-      'A dead server is the easy case, since everybody notices. This one stays up and becomes ten times slower. Ask the room what the load balancer will do.',
+      'A dead server is the easy case, since everybody notices. This one stays up and becomes five times slower. Ask the room what the load balancer will do.',
     shows: [count('errorsPerSec', 0)],
   },
   {
     ...slowServer,
     playsOn: true,
     pace: 2,
-    caption: 's3 still gets every fourth request. 53 wait in its queue.',
+    caption: 's3 still gets every fourth request. 34 wait in its queue.',
     notes:
-      'Round robin does not look at load. No request has failed, so an alert on the error rate stays quiet.',
-    shows: [level('s3.queueLength', 53), count('errorsPerSec', 0)],
+      'Round robin does not look at load. s3 passes its health checks, while requests time out in its queue.',
+    shows: [level('s3.queueLength', 34), count('errorsPerSec', 33)],
   },
   {
     ...slowServer,
