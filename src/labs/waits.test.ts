@@ -28,7 +28,7 @@ const CASES: readonly Case[] = [
   ['leaseRunning', 'replication asynchronous app1', 3.1, ...crash('db1')],
   ['promoting', 'replication asynchronous app1', 8, '2s set db2.warmUpMs 20000', '2s set db3.warmUpMs 20000', ...crash('db1')],
   ['manualFailover', 'replication asynchronous app1', 10, '2s set witness.failover manual', ...crash('db1')],
-  ['witnessAbsent', 'replication asynchronous db1', 10, ...crash('witness')],
+  ['witnessAbsent', 'replication asynchronous db1', 10, ...crash('witness'), ...crash('db3')],
   ['syncReplicaAbsent', 'replication synchronous db1', 6, ...crash('db3')],
   ['syncReplicaSlow', 'replication synchronous db1', 6, '3s latency db1<->db3 2s'],
   ['standbyTooSmall', 'multi-region warm-standby west', 12, '2s set west.scaleUpMs 60000', ...crash('east')],

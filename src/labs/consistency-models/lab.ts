@@ -17,7 +17,7 @@ const replicas = PLACES.map(([id, at]): ScenarioNode => ({
   kind: 'peer-replica',
   group: 'replicas',
   at,
-  params: { group: 'replicas', pullEveryMs: 500, pullsOnDemand: true },
+  params: { group: 'replicas', pullEveryMs: 500 },
 }));
 
 function section(

@@ -31,7 +31,7 @@ const nodes: ScenarioNode[] = [
     kind: 'store-shard',
     group: 'shards',
     at: [720, 65 + i * 130],
-    params: { workers: 16, queueCapacity: 100, serviceTimeMs: 10, serviceShape: 'erlang4', pageTimeMs: 0.5 },
+    params: { workers: 16, queueCapacity: 100, serviceTimeMs: 10, serviceShape: 'erlang4' },
   })),
   ...SPECIALISED.map(({ id, ...rules }, i): ScenarioNode => ({
     id,

@@ -87,8 +87,7 @@ export const experiments: readonly Experiment[] = [
     expect:
       'After four seconds the read model is dozens of events behind. It catches up and is correct. When it ' +
       'saves its position (checkpoint) before its balances, it skips events and stays wrong.',
-    // The time of the crash fits a run in which a load is one read.
-    knobs: { 'store.pastEvents': 10, 'balances.applyTimeMs': 30, 'services.separateSnapshots': false },
+    knobs: { 'store.pastEvents': 10, 'balances.applyTimeMs': 30 },
     inputs: ['12.3s..16.3s crash balances'],
     beside: { title: 'position first', knobs: { 'balances.savesPositionFirst': true } },
     needsSeed: 'The crash must come after the position is saved, and before the balances are.',

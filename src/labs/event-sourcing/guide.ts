@@ -1,12 +1,6 @@
 import type { Guide } from '../../scenario/formats/guides/guide';
 
-/** The times and counts of the slides are those of a run in which a load is one read. */
-const TWO_WRITERS = {
-  'users.routing': 'any',
-  'users.accounts': 2,
-  'users.meanEuros': 300,
-  'services.separateSnapshots': false,
-};
+const TWO_WRITERS = { 'users.routing': 'any', 'users.accounts': 2, 'users.meanEuros': 300 };
 
 export const guide: Guide = {
   id: 'tour',

@@ -7,7 +7,7 @@ const services: ScenarioNode[] = [1, 2].map((i) => ({
   kind: 'aggregate-service',
   group: 'services',
   at: [280, (i - 1) * 180],
-  params: { store: 'store', separateSnapshots: true },
+  params: { store: 'store' },
 }));
 
 export const lab: Lab = {

@@ -1,6 +1,7 @@
 import type { FixLesson } from '../../scenario/lab/lesson';
 
 export const lesson: FixLesson = {
+  // The lab is about split brain. Both of its safeguards are off, because fencing would hide the lost updates.
   opening: { 'nodes.ignoresClock': true, 'storage.ignoresTokens': true },
   invitation: {
     is: 'The node that holds the lease is the leader, and writes. It never checks for expiry.',

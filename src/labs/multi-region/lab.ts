@@ -95,6 +95,7 @@ export const lab: Lab = {
     { target: 'regions.scaleUpMs', range: [0, 300_000], section: 'Regions' },
     { target: 'regions.warmUpMs', range: [0, 20_000], section: 'Regions' },
     { target: 'witness.leaseMs', range: [500, 20_000], section: 'Regions' },
+    { target: 'regions.outlivesWitness', section: 'Regions' },
     { target: 'dns.ttlMs', title: 'DNS time to live (TTL)', range: [500, 300_000], section: 'DNS' },
     { target: 'dns.checkEveryMs', range: [500, 30_000], section: 'DNS' },
     { target: 'dns.failedChecks', section: 'DNS' },

@@ -2,11 +2,8 @@ import type { FixLesson } from '../../scenario/lab/lesson';
 import { withOutbox, withoutOutbox } from './picture';
 import { polledOutbox, variants } from './variants';
 
-const opening = { 'orders.events': 'after', 'orders.attempts': 1, 'clients.ratePerSec': 6 };
-const crash = { inputs: ['0s..2s crash broker'] };
-
 export const lesson: FixLesson = {
-  opening,
+  opening: { 'orders.events': 'after', 'clients.ratePerSec': 6 },
   picture: { opening: withoutOutbox },
   variants,
   invitation: {
@@ -17,7 +14,7 @@ export const lesson: FixLesson = {
   broken: { 'no-event-lost': 'An order was stored, but never published' },
   break: {
     button: 'Crash the broker for 2 s',
-    ...crash,
+    inputs: ['0s..2s crash broker'],
     words: {
       breaks: 'no-event-lost',
       trouble: 'broker crashes',

@@ -17,7 +17,6 @@ const databases = PLACES.map((at, index): ScenarioNode => ({
   params: {
     group: 'dbs',
     witness: 'witness',
-    hidesWaiting: true,
     shipEveryMs: 500,
     applyTimeMs: 20,
     serviceTimeMs: 10,
@@ -99,7 +98,7 @@ const knobs: readonly LabKnob[] = [
     'shipEveryMs',
   ]),
   ...section('Failover', 'witness', ['failover', 'leaseMs', 'answers', 'askMs']),
-  ...section('Failover', 'dbs', ['warmUpMs']),
+  ...section('Failover', 'dbs', ['warmUpMs', 'outlivesWitness']),
   ...section('Reads', 'apps', ['readsFrom', 'ownWrites', 'pinMs']),
   ...section('Reads', 'dbs', ['applyTimeMs']),
   { target: 'users.ratePerSec', title: 'Traffic per application', section: 'Traffic', range: [0, 200] },
@@ -140,9 +139,8 @@ export const lab: Lab = {
       ['dbs', 'dbs', 'zones'],
       ['witness', 'dbs', 'zones'],
     ],
-    // A durable write to a network disk takes 1 ms, by the source of `ROUND_TRIP_MS`. The lab's own variation is
-    // exaggerated, like its delays.
-    knobs: { 'dbs.flushMs': 1, 'links.latencyCv': 0.1 },
+    // The lab's own variation is exaggerated, like its delays.
+    knobs: { 'links.latencyCv': 0.1 },
   },
   knobs,
   presets: [

@@ -98,7 +98,6 @@ export const variants: Variants = {
       // The same rate of orders and number of attempts as under orchestration.
       knobs: {
         ...orchestration.knobs,
-        'broker.failureEvents': true,
         'broker.attempts': 4,
         'broker.patience': 3,
         'web.ratePerSec': 0,
