@@ -4,6 +4,7 @@ import { viewOfDetails, type DetailsView } from '../../run/cards/details';
 import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { openLab } from '../testing/open-lab';
+import { runFor } from '../testing/runs';
 import { playVariant } from '../testing/variants';
 import { lesson } from './lesson';
 import { variants } from './variants';
@@ -38,4 +39,14 @@ describe('the consistency models', () => {
     const hasStopped = runViewOf(session).count('c.answered', atUs / 1e6 + 1) === 0;
     expect([isDrawn, hasStopped]).toEqual([id === 'strong', id === 'strong']);
   });
+});
+
+it('sessions that do not roam fail over once, and return when their replica is back', () => {
+  const knobs = lesson.opening;
+  const inputs = ['5s..25s crash s2', '5s..25s crash s3'];
+  const view = runViewOf(runFor(lab, 40, { knobs, inputs }));
+  expect(view.count('c.requests.timedOut', 15, 40)).toBe(0);
+  // s1 is 150 ms away.
+  expect(view.mean('responseTimeMs', 15, 25)).toBeCloseTo(300, 0);
+  expect(view.mean('responseTimeMs', 30, 40)).toBeLessThan(1.1 * view.mean('responseTimeMs', 1, 5));
 });

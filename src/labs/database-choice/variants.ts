@@ -127,6 +127,12 @@ export const variants: Variants = {
       knobs: {},
       when: { 'app.databases': 'databases' },
       diagram: sideBySide,
+      expectedFailures: [
+        {
+          of: ['money-conserved'],
+          why: 'Two of its databases have no transactions, so a fault can leave half of a transfer.',
+        },
+      ],
       unused: { nodes: [graph.id, search.id], views: [] },
     },
     relational,

@@ -5,6 +5,9 @@ const TOLD_SEC = 4.9;
 
 export const lesson: FixLesson = {
   opening: { 'members.suspectsFirst': false },
+  expectedFailures: [
+    { of: ['time-to-refute'], why: 'The lab opens without suspicion, which is the fix of its lesson.' },
+  ],
   invitation: {
     is: '30 members probe each other and gossip what they learn. A member that misses a probe is declared dead at once.',
     try: 'Pause m7, and watch the update spread.',

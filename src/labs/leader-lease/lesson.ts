@@ -3,6 +3,13 @@ import type { FixLesson } from '../../scenario/lab/lesson';
 export const lesson: FixLesson = {
   // The lab is about split brain. Both of its safeguards are off, because fencing would hide the lost updates.
   opening: { 'nodes.ignoresClock': true, 'storage.ignoresTokens': true },
+  expectedFailures: [
+    {
+      of: ['one-lease-holder', 'no-update-undone'],
+      after: ['nodes', 'store'],
+      why: 'A leader that never checks its lease for expiry causes the split brain of the lesson.',
+    },
+  ],
   invitation: {
     is: 'The node that holds the lease is the leader, and writes. It never checks for expiry.',
     try: 'Partition it from the lease store.',

@@ -65,3 +65,12 @@ it.each(variants.list)(
     expect(isLossless).toEqual([false, true]);
   },
 );
+
+it('DNS keeps the users of active regions where they are while all its health checks fail', () => {
+  const inputs = ['dns<->east', 'dns<->west'].map((link) => `3s cut ${link}`);
+  const session = runFor(lab, 30, { knobs: { ...lesson.opening, ...activeActive.knobs }, inputs });
+  const view = runViewOf(session);
+  expect(view.count('west.requests.arrived', 20, 30)).toBeGreaterThan(
+    0.9 * view.count('west-users.requests.arrived', 20, 30),
+  );
+});

@@ -37,6 +37,7 @@ export const variants: Variants = {
       summary: 'The service stores the order and then publishes its event, with no transaction around both.',
       brief: 'Commits, then sends the event.',
       exception: { kind: 'baseline', says: 'It needs no relay, but can lose events.' },
+      expectedFailures: [{ of: ['no-event-lost'], why: 'A fault between its two writes loses the event.' }],
       unused: { nodes: ['relay'], views: [] },
       knobs: {},
       when: { 'orders.events': 'after' },

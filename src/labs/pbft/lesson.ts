@@ -1,6 +1,13 @@
 import type { ProtocolLesson } from '../../scenario/lab/lesson';
 
 export const lesson: ProtocolLesson = {
+  expectedFailures: [
+    {
+      of: ['pbft-answered-in-time'],
+      after: ['clients'],
+      why: 'PBFT promises progress only to a client that reaches a quorum.',
+    },
+  ],
   invitation: {
     is: 'The primary r1 orders the requests. Each needs the signatures of three of the four replicas.',
     try: 'Let r1 equivocate: give two requests one sequence number.',

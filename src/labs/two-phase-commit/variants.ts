@@ -35,6 +35,12 @@ export const threePhase: Variant = {
     },
   },
   keywords: ['3PC'],
+  expectedFailures: [
+    {
+      of: ['all-or-none'],
+      why: 'Participants decide on a timeout, so the two sides of a partition can decide differently.',
+    },
+  ],
   knobs: { 'coordinator.protocol': 'threePhase' },
   figure: { says: 'votes in doubt', metric: '*.inDoubt', stat: 'last', isCost: true },
   code: ['takeOver'],

@@ -1,11 +1,13 @@
 /** The messages between replicas that accept writes themselves, and their clients. */
-import type { Asked } from '../../kernel/index';
+import type { Asked, ProbeAnswer } from '../../kernel/index';
 import type { Place, VersionVector, Write } from '../../patterns/consistency/index';
 
 export type ClientMessages = {
   read: { question: ReplicaAsk; answer: ReplicaAnswer };
   write: { question: ReplicaAsk; answer: ReplicaAnswer };
 };
+
+export type RoamingMessages = ClientMessages & { probe: { question: null; answer: ProbeAnswer } };
 
 export type ConsistencyMessages = ClientMessages & {
   /** A replica asks another one for the writes that it does not have. */

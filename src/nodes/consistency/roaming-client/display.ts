@@ -55,4 +55,5 @@ export const displayed = withDisplay(kind, {
   summary,
   inspect,
   pictures: [picture],
+  steps: { events: { probe: '{me} checks a replica from which sessions have failed over' } },
 });

@@ -2,8 +2,8 @@
  * Clients whose sessions move between replicas. The node records the responses of all sessions, and checks them against
  * every consistency guarantee.
  */
-import { counter, defineNode, isAnswered, US_PER_MS, withHarm } from '../../../kernel/index';
-import type { Context, Ended, SentRequest } from '../../../kernel/index';
+import { counter, defineNode, isAnswered, isGood, US_PER_MS, withHarm } from '../../../kernel/index';
+import type { CallEnd, Context, Ended, SentRequest, Timer } from '../../../kernel/index';
 import {
   createToken,
   forgetOthers,
@@ -31,14 +31,14 @@ import { READS_AND_WRITES } from '../../toolkit/reads-and-writes';
 import { keyChoices, serverChoices } from '../../toolkit/request-action';
 import { askable } from '../../toolkit/routing';
 import { timeout } from '../../toolkit/traits/timeout';
-import type { ClientMessages, ReplicaAnswer, ReplicaAsk } from '../messages';
+import type { ReplicaAnswer, ReplicaAsk, RoamingMessages } from '../messages';
 import { ROAMING_CLIENT } from '../kinds';
 import { describeValue } from '../values';
 import { roamingClientParams } from './params';
 import { createFindings, noteTold } from './told';
 import type { RoamingClientState } from './state';
 
-export type ClientContext = Context<typeof roamingClientParams, ClientMessages>;
+export type ClientContext = Context<typeof roamingClientParams, RoamingMessages>;
 
 /** The data that the kernel returns at the end of a call. */
 type Pending = {
@@ -47,7 +47,15 @@ type Pending = {
 };
 
 function createClient(_ctx: ClientContext, durable: RoamingClientState['durable']): RoamingClientState {
-  return { durable, sessions: [], heldBack: [], tokens: new Map(), replicas: new Map(), avoided: new Map() };
+  return {
+    durable,
+    sessions: [],
+    heldBack: [],
+    tokens: new Map(),
+    replicas: new Map(),
+    displaced: new Map(),
+    avoided: new Map(),
+  };
 }
 
 const ASK = 'ask';
@@ -100,11 +108,12 @@ function isSticky({ means, model }: ClientContext['params']): boolean {
 /** @param chosen the user's choice, which counts unless the model is enforced by routing */
 function replicaFor(
   ctx: ClientContext,
-  { replicas, avoided }: RoamingClientState,
+  state: RoamingClientState,
   place: number,
   kind: 'read' | 'write',
   chosen?: string,
 ): string {
+  const { replicas, avoided } = state;
   const all = askable(ctx, ctx.params.to);
   if (needsPrimary(ctx.params.model, ctx.params.means, kind)) return all[0];
   const choice = thoseWhoAnswer(avoided, all, ctx.nowUs);
@@ -112,11 +121,37 @@ function replicaFor(
   const isThere = last !== undefined && choice.includes(last);
   if (isThere && (isSticky(ctx.params) || (!chosen && ctx.uniform('moves') >= ctx.params.moveRatio)))
     return last;
+  if (last !== undefined && !isThere) displace(ctx, state, place, last);
   const others = choice.filter((id) => id !== last);
   const from = others.length > 0 ? others : choice;
   const next = chosen ?? from[ctx.below('replicas', from.length)];
   replicas.set(place, next);
   return next;
+}
+
+/** A session that does not roam would otherwise stay for ever where it has failed over to, however far that is. */
+function displace(ctx: ClientContext, { displaced }: RoamingClientState, place: number, from: string): void {
+  const { moveRatio, avoidMs } = ctx.params;
+  if (moveRatio > 0 || isSticky(ctx.params) || displaced.values().some((places) => places.includes(place)))
+    return;
+  if (!displaced.has(from)) ctx.setTimer('probe', avoidMs * US_PER_MS, from);
+  displaced.set(from, [...(displaced.get(from) ?? []), place]);
+}
+
+function probe(ctx: ClientContext, { displaced }: RoamingClientState, { data }: Timer): void {
+  const replica = data as string;
+  if (ctx.params.avoidMs > 0 && askable(ctx, ctx.params.to).includes(replica))
+    ctx.call(replica, 'probe', null, { policies: ASK, control: true });
+  else displaced.delete(replica);
+}
+
+function onProbed(ctx: ClientContext, { displaced, replicas }: RoamingClientState, end: CallEnd): void {
+  if (!isGood(end.status)) {
+    ctx.setTimer('probe', ctx.params.avoidMs * US_PER_MS, end.to);
+    return;
+  }
+  if (!isSticky(ctx.params)) for (const place of displaced.get(end.to) ?? []) replicas.set(place, end.to);
+  displaced.delete(end.to);
 }
 
 function askOf(
@@ -140,7 +175,11 @@ function tokenOf(tokens: Map<number, Token>, place: number): Token {
   return token;
 }
 
-function onOutcome(ctx: ClientContext, state: RoamingClientState, end: Ended<ClientMessages>): void {
+function onOutcome(ctx: ClientContext, state: RoamingClientState, end: Ended<RoamingMessages>): void {
+  if (end.type === 'probe') {
+    onProbed(ctx, state, end);
+    return;
+  }
   const { place, serial } = end.data as Pending;
   const open = state.durable.open[place];
   if (open === null || state.sessions[place].serial !== serial) return;
@@ -247,6 +286,7 @@ export const kind = defineNode({
   disk: () => ({ ...createClientHistory(), findings: createFindings() }),
   state: createClient,
   expects: { answers: { read: 'had', write: 'had' } },
+  timers: { probe },
   onOutcome,
   actions: {
     request: sessionRequestAction(

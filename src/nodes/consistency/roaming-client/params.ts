@@ -101,7 +101,7 @@ export const roamingClientParams = {
   keys: keysParam,
   moveRatio: real({
     title: 'Replica switch rate',
-    help: 'Fraction of operations for which a session uses another replica than before.',
+    help: 'Fraction of operations for which a session uses another replica than before. With 0, it moves only to fail over, and returns when its replica is back, unless it is sticky.',
     unit: '',
     min: 0,
     max: 1,

@@ -51,9 +51,15 @@ export function failedChecks({ regions }: Readonly<NameServiceState>, id: string
   return Math.min(...(regions.get(id)?.checkers.map(({ probesFailed }) => probesFailed) ?? [0]));
 }
 
+/** With no healthy region there is no basis for a choice, so active ones keep their users, as in Route 53. */
+function takesUsers(state: Readonly<NameServiceState>, id: string): boolean {
+  const isActive = state.regions.get(id)?.readiness === 'activeActive';
+  return isHealthy(state, id) || (isActive && !state.regions.keys().some((one) => isHealthy(state, one)));
+}
+
 export function standbysOf(state: Readonly<NameServiceState>): Standby[] {
   return [...state.regions]
-    .filter(([id]) => id !== state.durable.leader && isHealthy(state, id))
+    .filter(([id]) => id !== state.durable.leader && takesUsers(state, id))
     .map(([id, { readiness, isCanary }]) => ({ id, readiness, isCanary }));
 }
 
@@ -61,7 +67,7 @@ export function standbysOf(state: Readonly<NameServiceState>): Standby[] {
 export function isOffered(state: Readonly<NameServiceState>, id: string): boolean {
   const watched = state.regions.get(id);
   const getsUsers = watched?.readiness === 'activeActive' || watched?.isCanary === true;
-  return id === state.durable.leader || (getsUsers && isHealthy(state, id));
+  return id === state.durable.leader || (getsUsers && takesUsers(state, id));
 }
 
 /** The part of the answers that name the region, when equally many users are near each region. */

@@ -22,6 +22,7 @@ export const displayed = withDisplay(kind, {
     events: {
       storing: '{me} has stored a message',
       due: '{me} checks for expired visibility timeouts and backoffs',
+      forget: '{me} stops waiting for the consumer of a dropped message',
     },
   },
 });

@@ -51,6 +51,9 @@ import { acceptAtAll, queueStandby, type StoredBody } from './standby';
 /** Call data of a delivery. */
 type DeliveryData = { id: number; attempt: number };
 
+/** How long the delivery of a dropped message stays open for a late answer. No redelivery will close it. */
+const LATE_ANSWER_MS = 30_000;
+
 /** Starts with the messages on the disk. Answers to deliveries from before the crash do not arrive. */
 function onStart(ctx: QueueContext, state: QueueState, isRestart: boolean): void {
   if (!isRestart || standsBy(state)) return;
@@ -239,8 +242,10 @@ function noteRequeued(
   else if (became === 'postponed') {
     ctx.count('refusals');
     state.note = `${name} was nacked and will be retried`;
-  } else if (became === 'lost') state.note = `${name} is dropped: ${why}`;
-  else {
+  } else if (became === 'lost') {
+    state.note = `${name} is dropped: ${why}`;
+    ctx.setTimer('forget', LATE_ANSWER_MS * US_PER_MS, id);
+  } else {
     ctx.count('deaths');
     replicate(ctx, state, { dead: id });
     state.note = `${name} is dead-lettered after ${counted(attempt, 'attempt')}`;
@@ -306,7 +311,12 @@ export const kind = defineNode({
   onMessage,
   works: { storing: endStoring },
   onOutcome,
-  timers: { due: settleDue },
+  timers: {
+    due: settleDue,
+    forget: (ctx, state, { data }) => {
+      forgetCalls(ctx, state, Number(data));
+    },
+  },
   onParams,
   onMembers,
   actions: {
