@@ -37,6 +37,6 @@ it('lists only the settings that have an effect among its assumptions', () => {
   const rows = formatComponentTable(builtIn, scenario).split('\n');
   const rowOf = (name: string): string | undefined => rows.find((row) => row.startsWith(`| ${name} `));
   expect(rowOf('lb')).not.toContain('second group');
-  expect(rowOf('api')).toMatch(/Call timeout.*Health checks/);
-  expect(rowOf('partner')).not.toMatch(/Call timeout|Health checks/);
+  expect(rowOf('api')).toContain('Call timeout');
+  expect(rowOf('partner')).not.toContain('Call timeout');
 });

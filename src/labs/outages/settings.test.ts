@@ -40,7 +40,7 @@ it.each([
   [0, 0.5],
   [0.9, 0.1],
 ])('with workersCountFrom %f an autoscaler sees a utilisation of %f', (workersCountFrom, seen) => {
-  const run = runSystem(scaled({ workersCountFrom }, { on: false }), 20);
+  const run = runSystem(scaled({ workersCountFrom }, { min: 2, extra: 0 }), 20);
   expect(run.mean('scaler.utilisation', 10)).toBeCloseTo(seen, 1);
 });
 

@@ -17,7 +17,7 @@ export function estimates(): string[] {
   const [outerMs, innerMs] = [2 * LATENCY_MS.fromClients, 2 * LATENCY_MS.inside];
   const detectionMs =
     Number(value('balancer', 'unhealthyThreshold')) * Number(value('balancer', 'probeIntervalMs'));
-  return `Use these rules to size a system, or to check its [resilience report](../how-to/read-a-resilience-report.md) on paper. They assume [the builder's settings](palette.md), with defaults in brackets.
+  return `Use these rules to size a system, or to check its [resilience report](../how-to/read-a-resilience-report.md) on paper. Defaults and [the palette's sizes](palette.md) are in brackets.
 
 ## Estimate latency
 
@@ -26,7 +26,7 @@ Add up these times along a request's path:
 - The client's round trip takes ${outerMs} ms, and each inner call ${innerMs} ms. A router or key-value store adds one more call. A link between zones takes 1 ms more each way (\`zoneLatencyMs\`).
 - Work takes \`serviceTimeMs\`, or a database's \`writeTimeMs\`. Replicas and shards have no separate write time. Times are exponential, so p99 is 4.6 times the mean.
 - A cache or CDN takes ${value('cache', 'lookupTimeMs')} ms, and a queue ${value('queue', 'storeTimeMs')} ms. Balancers, gateways and topics take no time. A miss calls the cache, the store, and the cache again.
-- With \`"waitsFor":"some"\`, a write waits up to \`shipEveryMs\` for a replica. Set that to 0 for synchronous replication.
+- With \`"waitsFor":"some"\`, a write waits for a round trip to a replica, and for its flush.
 
 ## Estimate capacity
 
@@ -47,13 +47,13 @@ Writes always reach the store. They invalidate keys in a cache, which leaves 1 â
 
 ## Predict the effect of a failure
 
-A killed instance refuses calls at once. A crashed one holds its callers until they time out. That takes \`timeoutMs\` for clients, gateways and replica routers (${value('replica-router', 'timeoutMs')}), and ${shown('service', 'downstreamTimeoutMs')} for a service.
+A killed instance refuses calls at once. A crashed one holds its callers until they time out. That takes \`timeoutMs\` for clients, gateways and replica routers (${value('replica-router', 'timeoutMs')}), and ${shown('service', 'downstreamTimeoutMs')} for a service, or ${shown('service', 'cacheTimeoutMs')} at a cache.
 
 - Clients, gateways and services then try one other instance, even for writes and without \`retry\`, and skip the dead one. They also try another when a timeout is passed up to them, which doubles those calls. A replica router retries reads, but too late unless its timeout is below its caller's.
 - A lone instance or a dead shard is never skipped, even for a cache or an optional call. If *calls a second Ã— timeout* exceeds the caller's free workers, nearly all its requests suffer. Within about 5 % of that point, the share rises only slowly. A shorter timeout helps.
 - A balancer tries no other instance, so a dead one's share fails for ${detectionMs / 1000} s.
 - A slowed instance is overloaded if its own work kept it over 20 % busy. If its full queue takes longer than the latency limit, every request that reaches it suffers. Round robin still gives it its share, unlike \`leastConnections\`, and a slow primary is not replaced.
-- Promoting a new primary takes about ${shown('witness', 'leaseMs')}. Asynchronous replicas lose up to \`shipEveryMs\` of writes. A synchronous pair needs a third replica or \`fallsBackMs\`.
+- Promoting a new primary takes about ${shown('witness', 'leaseMs')}. Asynchronous replicas lose the writes that were not yet shipped. By default each is shipped at once, so set \`shipEveryMs\` to the lag that you expect. A synchronous pair needs a third replica or \`fallsBackMs\`.
 - A cache, queue or topic with \`standby\` and a count of 2 fails over in ${shown('cache', 'failoverMs')}.
 - Without its store, a cache keeps its hits. A CDN loses each key whose write fails.
 - A zone takes down all its instances at once, so the rest must carry the load. A key-value store survives the loss of one zone in three.

@@ -98,7 +98,8 @@ describe('a shop whose writes call a bank', () => {
 
 describe('other systems', BUSY, () => {
   it('takes one member of a group and a whole zone, the same with any number of threads', async () => {
-    const servers = team('api', 3, 'service', work(1, 20)).map((node, i) => ({
+    // Each serves 12.5 of the 20 req/s, so two are enough and one is not.
+    const servers = team('api', 3, 'service', work(1, 80)).map((node, i) => ({
       ...node,
       zone: i < 2 ? 'east' : 'west',
     }));
@@ -133,7 +134,8 @@ describe('other systems', BUSY, () => {
     expect(report.limitMs).toBe(200);
     expect(row(report, 'api is 5 times slower').harmed).toEqual([1, 1]);
     expect(row(report, 'api crashes silently').run.unsent).toBeGreaterThan(100);
-    expect(report.load).toMatchObject({ tips: false, isClosedLoop: true, full: [] });
+    // More load means more users, so a closed loop saturates its server too.
+    expect(report.load).toMatchObject({ tips: true, full: ['api'] });
   });
 
   it('does not blame a part for what fails anyway', async () => {

@@ -58,7 +58,7 @@ function safeSettings(values: Partial<ParamValues>, count: number, isRestricted:
     waitsFor: 'some',
     ...(values.waitsFor !== 'some' && values.waitsForCount !== 1 && { waitsForCount: 1 }),
     // Each write would wait for the next batch.
-    ...(isAsync && !isRestricted && { shipEveryMs: 0 }),
+    ...(isAsync && !isRestricted && values.shipEveryMs !== 0 && { shipEveryMs: 0 }),
     ...(count - 2 < acks && values.fallsBackMs === 0 && { fallsBackMs: FALL_BACK_MS }),
   };
 }

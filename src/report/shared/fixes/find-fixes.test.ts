@@ -118,6 +118,7 @@ it('fixes a failure that loses writes, though few requests fail @slow', async ()
     'clients.ratePerSec': 15,
     'clients.writeRatio': 0.9,
     'api.workers': 40,
+    'db-replicas.shipEveryMs': 200,
     'db-witness.leaseMs': 1000,
   });
   const { mends: fixes } = await fixed(scenario);

@@ -69,9 +69,10 @@ describe('an incident', () => {
         (fromUs) => crash(scenario, 'db', { fromUs, toUs: fromUs + 5_000_000 }).incident.lostWrites[0],
       );
     // A batch of 10 writes leaves every 200 ms, so a crash loses 5 on average.
-    const lost = lostAt(REPLICATED);
+    const batched = tuned(REPLICATED, { 'db-replicas.shipEveryMs': 200 });
+    const lost = lostAt(batched);
     expect(Math.abs(mean(lost) - 5), lost.join()).toBeLessThan(2);
-    expect(lostAt(tuned(REPLICATED, { 'db-replicas.waitsFor': 'some' }))).toEqual([0, 0, 0, 0]);
+    expect(lostAt(tuned(batched, { 'db-replicas.waitsFor': 'some' }))).toEqual([0, 0, 0, 0]);
   });
 
   it('counts the events of an optional publish as lost, but not a skipped call that stores nothing', () => {

@@ -125,8 +125,8 @@ describe('the point of no return', BUSY, () => {
   });
 
   it('says so when the system recovers by itself, or when nothing went wrong', async () => {
-    const system = systemOf(asking('api'), team('api', 2, 'service', { serviceTimeMs: 10 }));
-    expect(describeNoReturn(resultOf(await ofOutage(system, ['2s..6s crash api1'], 5))).says).toMatch(
+    const system = systemOf(asking('api'), part('api', 'service', { serviceTimeMs: 10 }));
+    expect(describeNoReturn(resultOf(await ofOutage(system, ['2s..6s crash api'], 5))).says).toMatch(
       /recovers by itself, after about \d+ failed/,
     );
     expect(await ofOutage(system, [], 5)).toMatch(/nothing to save/);
