@@ -227,18 +227,6 @@ test('build and break a system', ({ page }) =>
     await step(9, key);
   }));
 
-// No page shows it now, but its path was released.
-if (REDO_PICTURES)
-  test('the picture of a double charge', async ({ page }) => {
-    await page.setViewportSize({ width: 1440, height: 900 });
-    await page.emulateMedia({ colorScheme: 'dark' });
-    await openLab(page, 'idempotency');
-    await goTo(page, 11.9);
-    await play(page, await workbench(page).mainButton.innerText());
-    await expect(sentence(page)).toContainText('double charges');
-    await savePicture(page, 'idempotency.png');
-  });
-
 if (REDO_PICTURES)
   test('the curve of the README', async ({ page }) => {
     await page.setViewportSize({ width: 1100, height: 620 });

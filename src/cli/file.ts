@@ -161,6 +161,7 @@ async function openRecording(path: string, moment: Moment): Promise<Subject> {
     outcomes,
     charts,
     scope: scopeOfLab(made ?? today),
+    lesson: moment.scenario ? undefined : lesson,
     variant,
     recorded,
   };
@@ -176,5 +177,5 @@ async function openGuide(path: string, own: OwnGuide): Promise<Subject> {
   const { knobs, seed, inputs } = stopSetup(lab, guide, last);
   const run = { knobs, seed, log: createLog(inputs), us: stopUs(own.stops[last]), events: 0, hash: null };
   const subject = await openRecording(path, { ...own, ...run, selection: null, views: [], speed: 1 });
-  return { ...subject, guide: { lab, guide } };
+  return { ...subject, guide: { lab, guide, own } };
 }

@@ -1,7 +1,6 @@
 /** Tests the package as users have it: installed in an empty folder, without the checkout. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -139,14 +138,6 @@ async function tryServingIn(folder: string): Promise<void> {
   }
 }
 
-function tryReleasedDocsIn(folder: string): void {
-  const require = createRequire(join(folder, 'main.js'));
-  const paths = readFileSync(join(import.meta.dirname, 'testing/released-docs.txt'), 'utf8')
-    .trim()
-    .split('\n');
-  for (const path of paths) expect(() => require.resolve(`faultline/${path}`)).not.toThrow();
-}
-
 const here = (): unknown =>
   JSON.parse(
     execFileSync(process.execPath, [join(ROOT, 'src', 'tools', 'sim.mjs'), ...RUN], { encoding: 'utf8' }),
@@ -176,7 +167,6 @@ describe('the package', () => {
         /quickjs-wasi \d[^]*Fabrice Bellard[^]*wasi-libc[^]*Rich Felker[^]*Nuxi[^]*sucrase \d/,
       );
 
-    tryReleasedDocsIn(folder);
     await tryServingIn(folder);
   });
 

@@ -1,10 +1,11 @@
 /** Finds the lab or the file that a command names. */
-import { loadLab, loadReleased } from '../labs/index';
+import { loadLab } from '../labs/index';
 import { loadLesson } from '../labs/lessons';
 import { labIdOf } from '../labs/outages/index';
 import { labSubject, noSuchLab, splitName, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
 import { VARIANT_NEEDS_LAB, withVariant } from '../library/variant';
+import { loadReleased } from '../run/shared/released-lab';
 import { loadParts } from '../scenario/model/parts';
 import { isFile, openFile, openLink } from './file';
 
@@ -28,7 +29,7 @@ async function readSubject(name: string, variant?: string): Promise<Subject> {
       lab,
       revision === undefined ? null : await loadReleased(id, lab, revision),
     );
-    return variant === undefined ? subject : withVariant(subject, lab, await loadLesson(id), variant);
+    return withVariant(subject, lab, await loadLesson(id), variant);
   }
   if (!isFile(name)) throw noSuchLab(name);
   if (variant !== undefined) throw new UsageError(VARIANT_NEEDS_LAB);

@@ -42,10 +42,11 @@ function noteOn(name: string, { metrics }: RunSummary): string {
 }
 
 /** The summary of a run as text for users. */
-export function summaryText(summary: RunSummary): string {
+export function summaryText(summary: RunSummary, heading: readonly string[] = []): string {
   const lines = [
     `${summary.lab.replace(/^.*#\/(.+?)\/m\/\d.*/s, '$1')}  seed ${summary.seed}  ${formatDuration(summary.untilUs)}  ${summary.events} events`,
     `hash ${summary.traceHash}`,
+    ...heading,
     '',
     ...Object.entries(summary.metrics)
       .filter(([name]) => isOfRun(name))

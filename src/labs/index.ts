@@ -2,7 +2,6 @@
 import type { Lab, LabCard } from '../scenario/lab/types';
 import type { Scenario } from '../scenario/system/types';
 import { formerRevisions } from './former-revisions';
-import type { ReleasedLab } from './released';
 
 const cards = import.meta.glob<LabCard>('./*/card.ts', { eager: true, import: 'card' });
 const labs = import.meta.glob<Lab>(['./*/lab.ts', './outages/*/lab.ts'], { import: 'lab' });
@@ -40,23 +39,8 @@ export function releasedRevision(scenario: Scenario): string | null {
   return revisions.get(scenario) ?? null;
 }
 
-/**
- * Loads a lab as it was in a released revision, for links, recordings and drafts made with it.
- * @returns null when no such revision has been released
- */
-export async function loadReleased(id: string, today: Lab, revision: string): Promise<ReleasedLab | null> {
-  const path = `./${id}/released/${revisionName(revision)}.json`;
-  const { released } = await import('./released');
-  return Object.hasOwn(released, path) ? asReleased(today, revision, await released[path]()) : null;
-}
-
-/** A stored revision of a lab, with the title and the positions of cards of today. */
-export function asReleased(today: Lab, revision: string, stored: ReleasedLab): ReleasedLab {
-  const { scenario } = stored;
-  const places = new Map(today.scenario.nodes.map((node) => [node.id, node.at]));
-  const { title, pace } = today.scenario;
-  const nodes = scenario.nodes.map((node) => ({ ...node, at: places.get(node.id) ?? node.at }));
-  const found = { ...scenario, title, pace, nodes };
-  revisions.set(found, revisionName(revision));
-  return { ...stored, scenario: found };
+/** Records that a scenario was loaded for a revision. */
+export function markAsReleased(scenario: Scenario, revision: string): Scenario {
+  revisions.set(scenario, revisionName(revision));
+  return scenario;
 }

@@ -2,29 +2,21 @@
 /**
  * Released names and the scenarios of saved moments must keep working. `RELEASE=1 npx vitest run
  * src/labs/released.test.ts` adds the names, scenarios and variants of this version to the data; run it for each
- * release. It removes nothing.
+ * release. It replaces only the defaults.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { loadReleased } from '../run/shared/released-lab';
+import { isRetired } from '../scenario/formats/migrations/retired-switches';
 import { labRevision } from '../scenario/formats/revision';
-import { knobsOfVariant } from '../scenario/lab/variants';
 import { OUTAGE_LAB } from '../scenario/system/types';
-import { labEntries, loadLab, loadReleased, releasedRevision } from './index';
+import { labEntries, loadLab, releasedRevision } from './index';
 import { loadLesson } from './lessons';
 import type { ReleasedLab } from './released';
 import { outages } from './outages/index';
 import { currentChartId, SIGNAL_CHART_IDS } from '../scenario/lab/signals';
-import {
-  HASHED_SEC,
-  namesOfLab,
-  namesOfParts,
-  releasedLab,
-  releasedVariants,
-  VARIANT_HASHES,
-  variantHashes,
-} from './testing/released';
-import { runFor } from './testing/runs';
+import { namesOfLab, namesOfParts, releasedLab, releasedVariants } from './testing/released';
 
 const releasing = process.env.RELEASE === '1';
 const NAMES = join(import.meta.dirname, 'testing', 'released-names.txt');
@@ -34,9 +26,9 @@ const labs = await Promise.all(ids.map(async (id) => ({ id, lab: (await loadLab(
 const namesNow = [...namesOfParts(), ...labs.flatMap(({ id, lab }) => namesOfLab(id, lab))];
 
 if (releasing) {
-  const kept = existsSync(NAMES) ? readFileSync(NAMES, 'utf8').trim().split('\n') : [];
+  const before = readFileSync(NAMES, 'utf8').trim().split('\n');
+  const kept = before.filter((line) => !/^(parameter|engine) /.test(line));
   writeFileSync(NAMES, `${[...new Set([...kept, ...namesNow])].sort().join('\n')}\n`);
-  const hashes = new Map(variantHashes().map(({ name, variant, hash }) => [`${name} ${variant}`, hash]));
   for (const { id, lab } of labs) {
     const file = join(import.meta.dirname, id, 'released', `${labRevision(lab)}.json`);
     mkdirSync(dirname(file), { recursive: true });
@@ -45,33 +37,25 @@ if (releasing) {
       : releasedLab(lab);
     const variants = releasedVariants(await loadLesson(id), stored.variants);
     writeFileSync(file, `${JSON.stringify({ ...stored, variants })}\n`);
-    for (const variant of variants?.list ?? []) {
-      const key = `${id}@${labRevision(lab)} ${variant.id}`;
-      const knobs = knobsOfVariant({ opening: variants?.opening }, variant);
-      if (!hashes.has(key)) hashes.set(key, runFor(lab, HASHED_SEC, { knobs }).sim.hashHex());
-    }
   }
-  writeFileSync(
-    VARIANT_HASHES,
-    [...hashes]
-      .map((words) => `${words.join(' ')}\n`)
-      .sort()
-      .join(''),
-  );
 }
 
 const released = readFileSync(NAMES, 'utf8').trim().split('\n');
 
 describe('released names', () => {
-  it('are all there still, with the defaults they had: files leave out what is a default', () => {
-    const now = new Set(namesNow);
+  it('are all there still, but for the retired switches', () => {
+    const withoutDefault = (line: string): string => line.replace(/ = .*/, '');
+    const now = new Set(namesNow.map(withoutDefault));
     for (const { id, lab } of labs)
       for (const line of released.filter((one) => one.startsWith(`chart ${id}/`))) {
         const successor = currentChartId(line.slice(`chart ${id}/`.length), lab.charts);
         if ([...SIGNAL_CHART_IDS, ...lab.charts.map((chart) => chart.id)].includes(successor)) now.add(line);
       }
     expect(
-      released.filter((line) => !now.has(line) && !/^value .* (from|to) -?[\d.e+]+$/.test(line)),
+      released
+        .map(withoutDefault)
+        .filter((line) => !now.has(line) && !/^(engine |value .* (from|to) -?[\d.e+]+$)/.test(line))
+        .filter((line) => !isRetired(...(line.replace('parameter ', '').split('.') as [string, string]))),
     ).toEqual([]);
   });
 

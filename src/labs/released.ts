@@ -9,5 +9,7 @@ export const released = import.meta.glob<ReleasedLab>(
 
 /** The parts of a lab that runs of an earlier revision need. Every parameter has its value in the scenario. */
 export interface ReleasedLab extends Pick<Lab, 'scenario' | 'invariants'> {
+  /** The engine revision of its release. */
+  engine?: number;
   variants?: ReleasedVariants;
 }

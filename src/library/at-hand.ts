@@ -4,7 +4,8 @@
  */
 import type { AnyNodeKind } from '../kernel/node/contract';
 import type { AnyInvariant } from '../kernel/invariants/invariant';
-import { asReleased, revisionName } from '../labs/index';
+import { revisionName } from '../labs/index';
+import { asReleased } from '../run/shared/released-lab';
 import { labIdOf } from '../labs/outages/index';
 import type { ReleasedLab } from '../labs/released';
 import { loadTools } from '../nodes/own-code/guest/tools-in-node';
@@ -63,8 +64,8 @@ export function labCalled(name: string, variant?: string): Subject {
   const lab = labs[`${folder}/lab.ts`];
   if (!lab || /@.*@/.test(name)) throw noSuchLab(name);
   const stored = released[`${folder}/released/${revisionName(revision)}.json`];
-  const subject = labSubject(name, lab, stored ? asReleased(lab, revision, stored) : null);
-  return variant === undefined ? subject : withVariant(subject, lab, lessonOf(id), variant);
+  const subject = labSubject(name, lab, stored ? asReleased(labIdOf(id), lab, revision, stored) : null);
+  return withVariant(subject, lab, lessonOf(id), variant);
 }
 
 /** The invariants that a scenario has from the lab of which it is a copy. */

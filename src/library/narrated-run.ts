@@ -19,7 +19,7 @@ const STEP_US = 5 * US_PER_S;
 
 /**
  * Makes the first run of a plan. Its line is null when no input has happened.
- * @param events the run ends after this many events at the latest
+ * @param events where a recording stands among the events of its last microsecond
  */
 export function narratedRun(
   catalogue: Catalogue,
@@ -28,12 +28,13 @@ export function narratedRun(
   scope: SignalScope,
 ): SweepRunResult & { told: string | null } {
   // Without an input there is nothing to tell, so the run stores no past.
-  if (plan.inputs.length === 0) return { ...new Sweeper(catalogue, plan).run(0, events), told: null };
+  const hasInputs = plan.inputs.length > 0;
+  if (!hasInputs && events === Infinity) return { ...new Sweeper(catalogue, plan).run(0), told: null };
   const { untilUs } = plan;
   const session = lightSession(catalogue, plan);
   if (events === Infinity) advanceLightly(session, untilUs);
   else advanceWithin(session, untilUs, events);
-  const narration = narrate(session, { scope, step: null });
+  const narration = hasInputs ? narrate(session, { scope, step: null }) : null;
   const { model, sim, spec } = session;
   return {
     summary: summarise({ model, sim, spec, playheadUs: untilUs }, plan.lab, plan.inputWords),
@@ -60,9 +61,10 @@ export function advanceLightly(session: Session, untilUs: number): void {
   }
 }
 
-/** A recording may stand between two events of the same time. */
+/** A recording may stand between two events of the same time. A number outside them was counted in another run. */
 function advanceWithin(session: Session, untilUs: number, events: number): void {
-  const isThere = (): boolean => session.sim.world.events >= events;
-  while (session.stepUntil(isThere, untilUs) === 'going');
-  if (session.sim.nextUs() > untilUs) session.advance(untilUs);
+  advanceLightly(session, untilUs - 1);
+  const isThere = (): boolean => session.sim.world.events === events;
+  if (session.sim.world.events < events) while (session.stepUntil(isThere, untilUs) === 'going');
+  if (!isThere() || session.playheadUs < untilUs || session.sim.nextUs() > untilUs) session.advance(untilUs);
 }

@@ -1,6 +1,6 @@
 /** `run`: one run, and its summary. */
 import { US_PER_S } from '../kernel/shared/time';
-import { isSameRun, OTHER_VERSION } from '../run/shared/saved-moment';
+import { describeOtherVersion, isOfOtherEngine, isSameRun } from '../run/shared/saved-moment';
 import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import type { RunSummary } from '../run/metrics/view';
 import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
@@ -12,7 +12,7 @@ import { signalSeries } from './signals';
 import type { Subject } from './subject';
 import { narratedRun } from './narrated-run';
 import type { SignalSeries } from './types';
-import { scopeOfRun } from './variant';
+import { scopeOfRun, variantOfRun } from './variant';
 
 /** From about this length on, garbage would fill most of the heap. */
 const LONG_RUN_US = 3_600 * US_PER_S;
@@ -28,7 +28,12 @@ export function runSubject(
   options: RunWords,
 ): {
   plan: SweepPlan;
-  result: RunSummary & { told: string | null; failing?: string; signals?: SignalSeries };
+  result: RunSummary & {
+    variant: string | null;
+    told: string | null;
+    failing?: string;
+    signals?: SignalSeries;
+  };
 } {
   const { recorded } = found;
   const seed = readSeed(options.seed, recorded?.moment.seed ?? found.scenario.seed);
@@ -42,14 +47,23 @@ export function runSubject(
   // An input without an effect is part of the run, as in the page.
   for (const sentence of refusals) host.note(sentence);
   const reached = { us: summary.untilUs, events: summary.events, hash: summary.traceHash };
-  if (isAsRecorded && !(recorded.known && (found.guide !== undefined || isSameRun(recorded.moment, reached))))
-    host.note(OTHER_VERSION);
+  const isSame = found.guide
+    ? !isOfOtherEngine(found.guide.own)
+    : recorded && isSameRun(recorded.moment, reached);
+  if (isAsRecorded && !(recorded.known && isSame)) host.note(describeOtherVersion(plan.inputs, false));
   const isOwn = found.charts === null || Boolean(recorded?.moment.scenario);
   const hasFailures = DERIVED_METRICS.errorsPerSec.plus.some((name) => name in summary.metrics);
   const failing = isOwn && (hasFailures || hasBacklog(summary)) ? failingIn(host.catalogue, plan) : null;
   const signals = options.signals === true ? signalSeries(host.catalogue, plan, scope) : null;
+  const variant = variantOfRun(host.catalogue, found, plan)?.id ?? null;
   return {
     plan,
-    result: { ...summary, told: text, ...(failing !== null && { failing }), ...(signals && { signals }) },
+    result: {
+      ...summary,
+      variant,
+      told: text,
+      ...(failing !== null && { failing }),
+      ...(signals && { signals }),
+    },
   };
 }

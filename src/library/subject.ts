@@ -3,6 +3,7 @@ import { labEntries } from '../labs/index';
 import { outages } from '../labs/outages/index';
 import type { ReleasedLab } from '../labs/released';
 import type { Guide } from '../scenario/formats/guides/guide';
+import type { OwnGuide } from '../scenario/formats/guides/guide-file';
 import type { GuideLab } from '../scenario/formats/guides/guide-goal';
 import type { Lesson } from '../scenario/lab/lesson';
 import type { Moment } from '../scenario/formats/links/moment';
@@ -26,13 +27,15 @@ export interface Subject {
   scope?: SignalScope;
   /** What is stored of the revision that the name has, also if that is the revision of today. */
   released?: ReleasedLab | null;
+  /** The lesson that has the variants of the lab in that revision; null if that had none. Left out for other systems. */
+  lesson?: Lesson | null;
   /** The settings of the variant to start with, and its id where no setting tells it apart. */
   variant?: { lab: Lab; lesson: Lesson; knobs: Moment['knobs']; id?: string };
   /** The numbers that a link to its run gives *Compare*. */
   numbers?: Moment['numbers'];
   /** The run of a recording, and whether its scenario still exists. */
   recorded?: { moment: Moment; known: boolean };
-  guide?: { lab: GuideLab; guide: Guide };
+  guide?: { lab: GuideLab; guide: Guide; own: OwnGuide };
 }
 
 /** The parts of `raft` or `raft@1a2b3c4d`. */

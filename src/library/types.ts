@@ -172,6 +172,8 @@ export interface Summary {
 }
 
 export interface RunResult extends Summary {
+  /** The id of the lab's variant that the settings at the end select; null if they select none, and for a scenario. */
+  variant: string | null;
   /** What followed from the newest input, in words; null when no input has happened. */
   told: string | null;
   /** Why requests of a scenario fail before any input; missing when none does. */

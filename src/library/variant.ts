@@ -15,6 +15,7 @@ import {
   variantFigure,
   variantOf,
   type KnobReader,
+  type Variant,
 } from '../scenario/lab/variants';
 import type { Subject } from './subject';
 import { UsageError } from './usage-error';
@@ -27,14 +28,27 @@ export function lessonOfSubject({ released }: Subject, lab: Lab, today: Lesson |
   return released ? releasedLessonOf(lab, today, released) : today;
 }
 
-/** @throws UsageError for an unknown id, and for an outage or a revision without variants */
-export function withVariant(subject: Subject, lab: Lab, today: Lesson | null, id: string): Subject {
+/**
+ * A lab with its variants, and with the settings of the one that `id` names.
+ * @throws UsageError for an unknown id, and for an outage or a revision without variants
+ */
+export function withVariant(subject: Subject, lab: Lab, today: Lesson | null, id?: string): Subject {
   const lesson = lessonOfSubject(subject, lab, today);
+  if (id === undefined) return { ...subject, lesson };
   if (!lesson) throw new UsageError(`${subject.name} has no variants.`);
   const found = findVariant(subject.name, lesson, id);
   if (!found.ok) throw new UsageError(found.problem);
   const knobs = knobsOfVariant(lesson, found.value);
-  return { ...subject, variant: { lab, lesson, knobs, ...(needsId(found.value) && { id }) } };
+  return { ...subject, lesson, variant: { lab, lesson, knobs, ...(needsId(found.value) && { id }) } };
+}
+
+/** The variant that the settings at the end of a run select. */
+export function variantOfRun(
+  catalogue: Catalogue,
+  { lesson, variant }: Subject,
+  plan: SweepPlan,
+): Variant | undefined {
+  return lesson ? variantOf(lesson, finalSettings(catalogue, plan), variant?.id) : undefined;
 }
 
 /** Whose requests the signals count. As in the page, further settings may turn one variant into another. */

@@ -123,7 +123,8 @@ export interface Requests extends RowRequests {
   /** Describes the last step up to the playhead, and the next one. */
   narrateStep: { ask: { size: StepSize; follows: string | null }; answer: NarratedStep };
   /** Moves to a time, or to the moment after this many events. */
-  seek: { ask: { us: number; events?: number }; answer: MoveResult };
+  /** With `isStored`, the position may be of another version's run, and its time decides. */
+  seek: { ask: { us: number; events?: number; isStored?: boolean }; answer: MoveResult };
   /** Fast-forwards to a time, in slices. */
   runUntil: { ask: { us: number }; answer: MoveResult };
   /** Adds an input, such as a fault or a knob change, at the playhead. */

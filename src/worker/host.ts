@@ -16,6 +16,7 @@ import type {
   ToWorker,
 } from '../protocol/messages';
 import { machinesOf } from '../run/cards/summaries';
+import { seekStored } from '../run/stored-position';
 import { EditProblem } from '../run/shared/log';
 import { allWindows, wholeRunSignals } from '../run/metrics/whole-run';
 import { ScenarioProblem } from '../scenario/model/build';
@@ -273,8 +274,8 @@ export class Host {
     return { before, log: session.log, forked };
   }
 
-  private seek(run: HostedRun, { us, events }: RequestMessage & { type: 'seek' }): MoveResult {
-    run.seek(requireFinite(us), events === undefined ? undefined : requireFinite(events));
+  private seek(run: HostedRun, { us, events, isStored }: RequestMessage & { type: 'seek' }): MoveResult {
+    run.seek(requireFinite(us), events === undefined ? undefined : requireFinite(events), isStored);
     return this.moved(run, true);
   }
 
@@ -311,7 +312,7 @@ export class Host {
     try {
       if (!(await this.advanceInSlices(run, requireFinite(at.us), heartbeat)))
         throw new Rejected('it was stopped on its way.');
-      if (session.sim.world.events > at.events) session.seekEvent(at.events);
+      seekStored(session, session.playheadUs, at.events);
     } catch (error) {
       this.runs.delete(run.id);
       throw error;

@@ -7,6 +7,7 @@ import { RunStopped } from '../kernel/events/stopped';
 import { formatDuration } from '../kernel/shared/time';
 import { SNAPSHOT_EVERY_MS } from '../protocol/frame';
 import type { ScreenContext } from '../run/cards/details';
+import { seekStored } from '../run/stored-position';
 import { BUDGET_BYTES } from '../run/history/checkpoints';
 import type { Branch } from '../run/shared/log';
 import { Session, type RunSpec } from '../run/session';
@@ -243,10 +244,11 @@ export class HostedRun {
   }
 
   /** Moves to a time, or to the moment after this many events. */
-  seek(us: number, events?: number): void {
+  seek(us: number, events?: number, isStored = false): void {
     const { session } = this;
     this.catchStop(() => {
       if (events === undefined) session.seek(this.clampTime(us));
+      else if (isStored) seekStored(session, this.clampTime(us), events);
       else session.returnTo(events, us);
     }, undefined);
   }

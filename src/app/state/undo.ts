@@ -4,7 +4,7 @@
  */
 import { useState } from 'react';
 import type { ShortScenario } from '../../scenario/formats/scenarios/short-form';
-import { shortenIfLarge } from '../../scenario/formats/scenarios/shorten';
+import { shortenScenario } from '../../scenario/formats/scenarios/shorten';
 import type { Scenario } from '../../scenario/system/types';
 import { fieldsOf, serializeVersioned, writeText, loadFields, type StorageFormat } from './storage/storage';
 import { parseStoredScenario } from './storage/systems';
@@ -45,7 +45,7 @@ function trimForStorage(steps: readonly Scenario[]): ShortScenario[] {
     if (length >= MAX_STORED_CHARS) return [];
     // The full length counts, because it also bounds the time that each edit takes to store them.
     length += JSON.stringify(step).length;
-    return shortenIfLarge(step);
+    return shortenScenario(step);
   });
 }
 
@@ -59,7 +59,7 @@ function withPresent(steps: UndoStacks | undefined, present: Scenario): UndoStac
 function saveSteps(id: string, steps: UndoStacks): void {
   stacksById.set(id, steps);
   const [past, future] = [steps.past, steps.future].map(trimForStorage);
-  const present = shortenIfLarge(steps.present);
+  const present = shortenScenario(steps.present);
   writeText(STORAGE_KEY, serializeVersioned({ id, present, past, future }, FORMAT));
 }
 

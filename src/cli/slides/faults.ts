@@ -7,6 +7,7 @@ import { inputProblem } from '../../kernel/faults/input-check';
 import { finalSettings } from '../../library/variant';
 import { alarmIn } from '../../library/watchdog';
 import { factHolds } from '../../run/grading/facts';
+import { seekStored } from '../../run/stored-position';
 import { GoalJudge } from '../../run/grading/goal';
 import { createSessionFor, HEADLESS, runToCompletion } from '../../run/grading/run-guide';
 import { findSlideLab, isAsSaved, slideStart, type SlideLab } from '../../run/shared/saved-slide';
@@ -52,8 +53,7 @@ function findRunFaults(slide: RunSlide, found: SlideLab): string[] {
   const { lab, isKnown } = found;
   const { spec, at } = slideStart(lab, slide);
   const session = new Session(builtIn, spec, HEADLESS);
-  session.advance(at.us);
-  if (session.sim.world.events > at.events) session.seekEvent(at.events);
+  seekStored(session, at.us, at.events);
   const isSame = isAsSaved(slide, {
     us: session.playheadUs,
     events: session.sim.world.events,

@@ -1,10 +1,9 @@
 /** The data of this version that users may have saved: scenarios of labs, and all names. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { ACTIONS } from '../../kernel/shared/input';
 import { defaultParams, type ParamSpec, type ParamSpecs } from '../../kernel/shared/params';
 import { invariantIds } from '../../nodes/invariants';
 import { nodeKinds, policyKinds } from '../../nodes/index';
+import { ENGINE_REVISION } from '../../scenario/formats/revision';
 import type { Lesson } from '../../scenario/lab/lesson';
 import { RELEASED_FIELDS, type ReleasedVariants } from '../../scenario/lab/released-variants';
 import type { Lab } from '../../scenario/lab/types';
@@ -20,12 +19,12 @@ export function releasedLab({ scenario, invariants }: Lab): ReleasedLab {
     const limit = node.memoryLimitBytes ?? kind.memoryLimitBytes?.(params) ?? Infinity;
     return { ...node, params, ...(limit < Infinity ? { memoryLimitBytes: limit } : {}) };
   });
-  return { scenario: { ...scenario, nodes }, invariants };
+  return { scenario: { ...scenario, nodes }, invariants, engine: ENGINE_REVISION };
 }
 
 /**
- * The variants to store for a revision. One that an earlier release had too keeps what is `stored`, so that its hashes
- * stay, and gains the new variants. A new one may take over settings that selected an older one, so the older ones then
+ * The variants to store for a revision. One that an earlier release had too keeps what is `stored`, and
+ * gains the new variants. A new one may take over settings that selected an older one, so the older ones then
  * get today's conditions.
  */
 export function releasedVariants(
@@ -48,16 +47,6 @@ export function releasedVariants(
   return { ...kept, list: [...older, ...added] as ReleasedVariants['list'] };
 }
 
-export const VARIANT_HASHES = join(import.meta.dirname, 'released-variants.txt');
-/** The length of the runs whose hashes that file has. */
-export const HASHED_SEC = 3;
-
-/** Every released variant, with the hash that its release gave. `name` is `<lab>@<revision>`. */
-export function variantHashes(): { name: string; variant: string; hash: string }[] {
-  const lines = readFileSync(VARIANT_HASHES, 'utf8').trim().split('\n');
-  return lines.map((line) => line.split(' ')).map(([name, variant, hash]) => ({ name, variant, hash }));
-}
-
 /** Names of all kinds, parameters, options, actions, metrics and invariants, one per line. */
 export function namesOfParts(): string[] {
   const kinds = [...nodeKinds.values()].flatMap(({ kind, params, actions, metrics, runMetrics }) => [
@@ -71,6 +60,7 @@ export function namesOfParts(): string[] {
     ...[...policyKinds.keys()].map((id) => `policy ${id}`),
     ...invariantIds.map((id) => `promise ${id}`),
     ...kinds,
+    `engine ${ENGINE_REVISION}`,
   ].sort();
 }
 

@@ -15,6 +15,7 @@ import { checkGuide, type OwnGuide } from '../../scenario/formats/guides/guide-f
 import type { GuideLab, Judged, Rights } from '../../scenario/formats/guides/guide-goal';
 import {
   markOf,
+  migrateResult,
   oneLine,
   readResult,
   readWork,
@@ -22,11 +23,10 @@ import {
 } from '../../scenario/formats/results/guide-result';
 import { unpack } from '../../scenario/formats/pack';
 import { findLinks, type FoundLink, type Packed } from '../../scenario/formats/results/result-links';
-import { ENGINE_REVISION } from '../../scenario/formats/revision';
 import { readText } from '../../patterns/reading/text';
 import { CODE_LAB, OUTAGE_LAB } from '../../scenario/system/types';
 import { counted } from '../../scenario/text/wording';
-import { labNamedIn, labAtRevision, OTHER_VERSION } from './saved-moment';
+import { isOfOtherEngine, labNamedIn, labAtRevision, OTHER_VERSION } from './saved-moment';
 
 export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };
 
@@ -273,11 +273,18 @@ class SubmissionGrouper {
     const read = await readResult(version, packed);
     if (!read.ok) return `the result was not read: ${read.problem} ${ASK_AGAIN}`;
     const { known } = link;
-    const hasSameFingerprint = ({ mark }: ResolvedGuide): boolean => mark === read.value.mark;
+    const hasSameFingerprint = ({ guide, mark }: ResolvedGuide): boolean =>
+      mark === migrateResult(read.value, guide).mark;
     // If the guide in this link is damaged, look for it among the guides from other links and files.
     const guide =
       known?.ok && hasSameFingerprint(known.value) ? known.value : this.known.find(hasSameFingerprint);
-    if (guide) return this.addSubmission(link, guide, read.value, `${version}.${packed}.e`);
+    if (guide)
+      return this.addSubmission(
+        link,
+        guide,
+        migrateResult(read.value, guide.guide),
+        `${version}.${packed}.e`,
+      );
     const who = `the result of “${read.value.name}”`;
     if (known?.ok && 'id' in known.value.guide) return `${who}: ${OLDER_VERSION}`;
     return `${who} has no whole guide in its link. Add the file of its guide, or the link to it.`;
@@ -316,7 +323,7 @@ class SubmissionGrouper {
     const currentLab = await ('id' in guide ? loadLab(labId) : labNamedIn(guide));
     if (!currentLab || this.byGuide.has(key)) return this.byGuide.get(key) ?? null;
     const originalLab = 'id' in guide ? currentLab : await labAtRevision(guide, currentLab);
-    if (!originalLab || ('engine' in guide && guide.engine !== ENGINE_REVISION))
+    if (!originalLab || ('engine' in guide && isOfOtherEngine(guide)))
       this.all.notes.push(`“${oneLine(guide.title)}”: ${OTHER_VERSION}`);
     const { scenario, invariants, knobs } = originalLab ?? currentLab;
     const { title, stops } = guide;

@@ -2,13 +2,16 @@
  * Supports replaying a saved moment, such as a shared link, in a later version: finds the lab's scenario as it was when
  * the moment was saved, and checks that the replay has reached the same state.
  */
-import { loadLab, loadReleased } from '../../labs/index';
+import type { Input } from '../../kernel/shared/input';
+import { loadLab } from '../../labs/index';
 import { loadLesson } from '../../labs/lessons';
 import { labWith, labWithReleased } from '../../scenario/lab/fitted';
 import type { Moment } from '../../scenario/formats/links/moment';
-import { labRevision } from '../../scenario/formats/revision';
+import type { OwnGuide } from '../../scenario/formats/guides/guide-file';
+import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
 import type { Lab } from '../../scenario/lab/types';
 import { OWN_LAB, type Scenario } from '../../scenario/system/types';
+import { formatInput } from '../../scenario/text/words';
 import { MOST_EVENTS } from '../../scenario/formats/links/write-moment';
 
 /**
@@ -21,16 +24,18 @@ export async function labAtRevision(
 ): Promise<Lab | null> {
   if (scenario) return id === OWN_LAB ? labForOwnSystem(scenario) : labWith(lab, scenario);
   if (revision === labRevision(lab)) return lab;
-  const released = await loadReleased(id, lab, revision);
-  if (!released) return null;
-  const [{ releasedLessonOf }, lesson] = await Promise.all([
+  const [{ loadReleased }, { keepsLessonSteps, releasedLessonOf }, lesson] = await Promise.all([
+    import('./released-lab'),
     import('../../scenario/lab/released-variants'),
     loadLesson(id),
   ]);
+  const released = await loadReleased(id, lab, revision);
+  if (!released) return null;
   return {
     ...labWithReleased(lab, released.scenario),
     invariants: released.invariants,
     releasedLesson: releasedLessonOf(lab, lesson, released),
+    keepsLessonSteps: keepsLessonSteps(lab, lesson, released),
   };
 }
 
@@ -45,20 +50,47 @@ export function labNamedIn({ lab, scenario }: Pick<Moment, 'lab' | 'scenario'>):
   return lab === OWN_LAB && scenario ? labForOwnSystem(scenario) : loadLab(lab);
 }
 
-/** The first engine revision whose trace hash does not depend on the wording of log messages. */
-const FIRST_STABLE_HASH_REVISION = 3;
-
 /** Tells whether a run has reached the state in which the moment was saved. */
 export function isSameRun(
-  { engine, hash, us, events }: Pick<Moment, 'engine' | 'hash' | 'us' | 'events'>,
+  { hash, us, events }: Pick<Moment, 'hash' | 'us' | 'events'>,
   reached: { us: number; events: number; hash: string },
 ): boolean {
   // A moment that names only a time, as a report's link or a hand-written slide does, has nothing to compare.
   if (hash === null && events === MOST_EVENTS) return true;
-  if (hash === null || engine < FIRST_STABLE_HASH_REVISION)
-    return reached.us === us && reached.events === events;
-  return reached.hash === hash;
+  return hash === null ? reached.us === us && reached.events === events : reached.hash === hash;
 }
 
 /** The warning for a moment that may replay differently in this version. */
 export const OTHER_VERSION = 'Made by another version; this run may differ.';
+
+/** A guide stores nothing to compare its runs with, so they may differ under any other engine revision. */
+export function isOfOtherEngine(guide: OwnGuide): boolean {
+  return (guide.stored ?? guide).engine !== ENGINE_REVISION;
+}
+
+/** Tells whether a moment or a slide points at a request or a message. In another run, its number is another one's. */
+export function pointsAtNumber(
+  saved: Partial<Pick<Moment, 'why' | 'followed' | 'selection' | 'step'>>,
+): boolean {
+  const { why, followed, selection, step } = saved;
+  return (why ?? followed ?? step?.follows ?? null) !== null || selection?.kind === 'message';
+}
+
+/**
+ * The warning for a run that differs, with what that means for the things that it names by number.
+ * @param hasPointer see `pointsAtNumber`. The caller does not restore it
+ */
+export function describeOtherVersion(inputs: readonly (Input | string)[], hasPointer: boolean): string {
+  const numbered = inputs
+    .flatMap((input) => (typeof input === 'string' ? input : input.muted ? [] : formatInput(input)))
+    .filter((words) => /->\S+#\d/.test(words));
+  const others = numbered.length > 1 ? ` So may ${numbered.length - 1} more.` : '';
+  return [
+    OTHER_VERSION,
+    numbered.length > 0 &&
+      `The input "${numbered[0]}" names a message by number, and may hit another one.${others}`,
+    hasPointer && 'The request or message that it pointed at is not marked, since it may be another one.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

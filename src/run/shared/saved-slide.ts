@@ -1,7 +1,7 @@
 /** Opens a slide, for the page and for `check`: its lab, the start of its run, and whether both are as they were saved. */
 import { loadLesson } from '../../labs/lessons';
 import type { Lesson } from '../../scenario/lab/lesson';
-import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
+import { labRevision } from '../../scenario/formats/revision';
 import { slideSetup, slideUs, type RunSlide } from '../../scenario/formats/talks/talk';
 import type { Lab, Opening } from '../../scenario/lab/types';
 import { savedVariantId } from '../../scenario/lab/variants';
@@ -53,8 +53,8 @@ export function slideStart(
 
 /** Whether a run has reached the state in which the slide was added. A hand-written slide has nothing to compare. */
 export function isAsSaved(slide: RunSlide, reached: { us: number; events: number; hash: string }): boolean {
-  const { engine = ENGINE_REVISION, hash = null, events } = slide;
-  return events === undefined || isSameRun({ engine, hash, us: slideUs(slide), events }, reached);
+  const { hash = null, events } = slide;
+  return events === undefined || isSameRun({ hash, us: slideUs(slide), events }, reached);
 }
 
 /** The nodes and groups that a lab must have to show a layout. */

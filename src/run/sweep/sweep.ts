@@ -89,13 +89,12 @@ export class Sweeper {
   /**
    * Makes one run.
    * @param run index of the run in the order of the sweep, from 0
-   * @param events the run ends after this many events at the latest
    * @throws ScenarioProblem in the same cases as `checkSweep`
    */
-  run(run: number, events = Infinity): SweepRunResult {
+  run(run: number): SweepRunResult {
     // The summary needs only totals.
     const inProgress = this.begin(run, this.plan.scope ? [] : ['past']);
-    inProgress.goOn(events);
+    inProgress.goOn();
     return inProgress.result();
   }
 

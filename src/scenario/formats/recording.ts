@@ -27,5 +27,5 @@ export function readRecording(
       ok: false,
       problem: `Its field ${MARK} must be "recording" or "guide"${whereabouts([MARK])}.`,
     };
-  return checkMoment(moment, undefined, undefined, whereabouts);
+  return checkMoment(moment, whereabouts);
 }

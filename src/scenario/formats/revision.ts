@@ -4,16 +4,21 @@ import { GUEST_REVISION } from '../../nodes/own-code/guest/program';
 import type { Guide } from './guides/guide';
 import type { Lab } from '../lab/types';
 
-/**
- * Must grow by one when the same scenario, seed and inputs give another trace hash than before. A test checks this.
- */
-export const ENGINE_REVISION = 3;
+/** Grows by one in a release that changes a default or the meaning of a value. `migrations/run-steps.ts` has its step. */
+export const ENGINE_REVISION = 4;
+
+/** The first engine revision that is part of a lab's revision and of a guide's mark. Before it, defaults never changed. */
+export const FIRST_HASHED_ENGINE = 4;
 
 /**
- * Revision of a lab: eight hexadecimal digits that change with all data on which its runs depend. Positions of cards,
- * titles and the pace are not included, and neither is the seed, because a moment has its own seed.
+ * Revision of a lab: eight hexadecimal digits that change with its scenario, its invariants and the engine revision.
+ * Positions of cards, titles and the pace are not included, and neither is the seed, because a moment has its own seed.
+ * @param made the revisions of the engine and of the runtime for user code, to get the digits of an older release
  */
-export function labRevision({ scenario, invariants }: Pick<Lab, 'scenario' | 'invariants'>): string {
+export function labRevision(
+  { scenario, invariants }: Pick<Lab, 'scenario' | 'invariants'>,
+  made = { engine: ENGINE_REVISION, guest: GUEST_REVISION },
+): string {
   const { nodes, links, warmUpSec, zoneLatencyMs, programs } = scenario;
   const parts = nodes.map(
     ({
@@ -30,9 +35,11 @@ export function labRevision({ scenario, invariants }: Pick<Lab, 'scenario' | 'in
     name,
     one.language,
     one.source,
-    GUEST_REVISION,
+    made.guest,
   ]);
-  return digitsOf([parts, links, warmUpSec, invariants, ...(zoneLatencyMs ? [zoneLatencyMs] : []), ...code]);
+  const zones = zoneLatencyMs ? [zoneLatencyMs] : [];
+  const engine = made.engine >= FIRST_HASHED_ENGINE ? [made.engine] : [];
+  return digitsOf([parts, links, warmUpSec, invariants, ...zones, ...code, ...engine]);
 }
 
 /**

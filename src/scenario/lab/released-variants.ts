@@ -1,5 +1,5 @@
 /** The variants of a released revision of a lab, which are stored with its scenario. */
-import type { Scenario } from '../system/types';
+import type { Scenario, ScenarioNode } from '../system/types';
 import { hasNodesOf } from './fitted';
 import type { Lesson } from './lesson';
 import type { Lab } from './types';
@@ -35,15 +35,16 @@ function withSharedDiagram(setting: SettingDiagram, list: readonly Variant[]): S
 }
 
 /**
- * The lesson with the variants of a released revision; null if that had none. Its steps are those of today, and must
- * not be played. While nodes and variants are set up as they were, the texts and diagrams of today apply.
+ * The lesson with the variants of a released revision; null if that had none. Its steps are those of today: see
+ * `keepsLessonSteps`. While nodes and variants are set up as they were, the texts and diagrams of today apply.
  */
 export function releasedLessonOf(
   today: Lab,
   lesson: Lesson | null,
   { scenario, variants }: { scenario: Scenario; variants?: ReleasedVariants },
 ): Lesson | null {
-  if (!variants || !lesson?.variants) return null;
+  if (!lesson?.variants) return hasNodesOf(today.scenario, scenario) ? lesson : null;
+  if (!variants) return null;
   const current = lesson.variants.list;
   if (hasNodesOf(today.scenario, scenario) && setupOf({ ...lesson, list: current }) === setupOf(variants))
     return lesson;
@@ -57,4 +58,23 @@ export function releasedLessonOf(
     diagrams: diagrams?.map((setting) => withSharedDiagram(setting, list)),
     variants: { ...lesson.variants, title, otherTitle, fault, figure, list },
   };
+}
+
+/** The steps of today's lesson fit a revision that differs from today's lab only in what the lab leaves to defaults. */
+export function keepsLessonSteps(
+  today: Lab,
+  lesson: Lesson | null,
+  released: { scenario: Scenario; variants?: ReleasedVariants },
+): boolean {
+  const { nodes, links } = released.scenario;
+  const hasValuesOf = ({ id, params = {} }: ScenarioNode): boolean => {
+    const former = nodes.find((node) => node.id === id)?.params;
+    return Object.entries(params).every(([param, value]) => former?.[param] === value);
+  };
+  return (
+    lesson !== null &&
+    releasedLessonOf(today, lesson, released) === lesson &&
+    JSON.stringify(links) === JSON.stringify(today.scenario.links) &&
+    today.scenario.nodes.every(hasValuesOf)
+  );
 }

@@ -228,8 +228,10 @@ export interface Lab extends LabSignals {
   scenario: Scenario;
   /** For an own system whose diagram keeps what the builder shows: the position of each node on its grid. */
   drawing?: Readonly<Partial<Record<string, ScenarioNode['at']>>>;
-  /** In an earlier revision: the lesson with the variants that it had. Its steps must not be played. */
+  /** In an earlier revision: the lesson with the variants that it had. */
   releasedLesson?: Lesson | null;
+  /** In an earlier revision: the steps of today's lesson may be played in it. */
+  keepsLessonSteps?: boolean;
   /** The summary of its card stands there when it is left out. */
   invitation?: Invitation;
   /**

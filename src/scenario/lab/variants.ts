@@ -167,9 +167,10 @@ export function variantAtStep(list: readonly Variant[], step: number): Variant |
   return list[step < 2 ? 0 : 1];
 }
 
-/** The id with which a saved run opens. An earlier revision has no lesson steps, so the id has to replace its step. */
-export function savedVariantId({ releasedLesson }: Lab, id?: string, step?: number): string | undefined {
-  const ofStep = step === undefined ? undefined : variantAtStep(releasedLesson?.variants?.list ?? [], step);
+/** The id with which a saved run opens. In a revision without lesson steps, the id has to replace its step. */
+export function savedVariantId(lab: Lab, id?: string, step?: number): string | undefined {
+  if (step === undefined || lab.keepsLessonSteps) return id;
+  const ofStep = variantAtStep(lab.releasedLesson?.variants?.list ?? [], step);
   return id ?? (ofStep && needsId(ofStep) ? ofStep.id : undefined);
 }
 

@@ -1,5 +1,5 @@
 /** Checks the systems of a backup against the node kinds, as if each were a scenario file. */
-import { shortenIfLarge } from '../../../scenario/formats/scenarios/shorten';
+import { shortenScenario } from '../../../scenario/formats/scenarios/shorten';
 import type { Scenario } from '../../../scenario/system/types';
 import { fieldsOf } from '../../state/storage/storage';
 import { parseStoredScenario } from '../../state/storage/systems';
@@ -25,7 +25,7 @@ export async function leaveOutInvalidSystems(backup: Backup): Promise<{ rest: Ba
   const notes = new Map<string, string>();
   await withFileReader(async (readFile) => {
     for (const [key, scenario] of systems) {
-      const read = await readFile(NAME, new TextEncoder().encode(JSON.stringify(shortenIfLarge(scenario))));
+      const read = await readFile(NAME, new TextEncoder().encode(JSON.stringify(shortenScenario(scenario))));
       if (read.ok) continue;
       // Lines and columns would be those of the text above, and not those of the backup.
       const problem = read.problem

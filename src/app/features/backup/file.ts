@@ -9,7 +9,8 @@ import { progressSchema } from '../progress/file';
 import { fieldsOf, type Fields } from '../../state/storage/storage';
 import { isValidEntry, entryKindOf } from './entries';
 
-const VERSION = 2;
+/** Version 2 adds talks. */
+export const BACKUP_VERSION = 2;
 export const MAX_BACKUP_MB = 50;
 export const MAX_BACKUP_BYTES = MAX_BACKUP_MB * 1e6;
 
@@ -17,7 +18,7 @@ const objectSchema = v.custom<Fields>((fields) => fields === fieldsOf(fields), '
 const runSchema = v.strictObject({ savedAtMs: timeSchema, changed: v.boolean(), moment: objectSchema });
 const fileSchema = v.strictObject({
   faultline: v.literal('backup'),
-  version: v.picklist([1, VERSION], `must be 1 or ${VERSION}`),
+  version: v.picklist([1, BACKUP_VERSION], `must be 1 or ${BACKUP_VERSION}`),
   savedAtMs: timeSchema,
   /** The `localStorage` entries, by key. */
   stored: objectSchema,
@@ -28,14 +29,6 @@ const fileSchema = v.strictObject({
 export type Backup = v.InferOutput<typeof fileSchema>;
 export type BackupRun = v.InferOutput<typeof runSchema>;
 
-/**
- * Version 2 adds talks. Without one the file is of version 1, which earlier releases open. With one they say that a
- * newer version has saved it, and do not advise to delete an unknown entry.
- */
-export function versionFor(stored: Fields): Backup['version'] {
-  return Object.keys(stored).some((name) => entryKindOf(name)?.category === 'talk') ? VERSION : 1;
-}
-
 /** On failure, `problem` completes the sentence "<file> was not opened: …". */
 export function readBackup(bytes: Uint8Array): Checked<Backup> {
   const reject = (problem: string): Checked<never> => ({ ok: false, problem });
@@ -43,7 +36,7 @@ export function readBackup(bytes: Uint8Array): Checked<Backup> {
   if (!json.ok) return json;
   const { content, whereabouts: describeLocation } = json.value;
   const { version, progress } = fieldsOf(content);
-  if (typeof version === 'number' && version > VERSION)
+  if (typeof version === 'number' && version > BACKUP_VERSION)
     return reject('a newer version of Faultline has saved it, so open it there.');
   const parsed = v.safeParse(fileSchema, content, { abortEarly: true });
   if (!parsed.success) return reject(describeIssue(parsed.issues[0], 'backup', describeLocation));

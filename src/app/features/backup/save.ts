@@ -14,7 +14,7 @@ import {
   type Fields,
 } from '../../state/storage/storage';
 import { isValidEntry, entryKindOf, exclusionReason } from './entries';
-import { MAX_BACKUP_BYTES, versionFor, type Backup } from './file';
+import { MAX_BACKUP_BYTES, BACKUP_VERSION, type Backup } from './file';
 import { ENTRY_FORMAT } from './plan';
 import { storedRuns } from './runs';
 import { NOTICE_TOPIC, describeItems, type BackupItem } from './describe-items';
@@ -38,7 +38,7 @@ async function currentBackup(): Promise<{ backup: Backup; leftOut: number; readW
     const read = parseVersioned(readText(name) ?? '', ENTRY_FORMAT);
     if (read.ok && isValidEntry(name, read.value)) stored[name] = read.value;
   }
-  const header = { faultline: 'backup', version: versionFor(stored), savedAtMs: Date.now() } as const;
+  const header = { faultline: 'backup', version: BACKUP_VERSION, savedAtMs: Date.now() } as const;
   const backup = { ...header, stored, progress: currentProgress(), runs: [...runs.values()] };
   // A larger file could not be restored. Only the runs from the database can take that much space.
   while (backup.runs.length > 0 && blobOf(backup).size > MAX_BACKUP_BYTES)

@@ -1,12 +1,12 @@
-/** Other names of commands, by command id: the usual terms of the field, and names from earlier releases. */
+/** Other names of commands, by command id: the usual terms of the field. */
 const ALIASES: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
     'view statechart': ['state machine', 'statechart', 'xstate', 'fsm', 'transitions', 'guards'],
     'view space-time': ['sequence diagram', 'space-time', 'spacetime', 'lamport diagram', 'message flow'],
     'view waterfall': ['trace', 'tracing', 'spans'],
     'view log-grid': ['replicated log'],
-    'view topology': ['architecture'],
-    overview: ['first picture', 'default layout'],
+    'view topology': ['architecture', 'topology'],
+    overview: ['default layout'],
     'show controls': ['settings', 'controls', 'knobs', 'configuration', 'parameters', 'options'],
     'show charts': ['latency', 'throughput', 'error rate', 'p99', 'metrics', 'graphs', 'response time'],
     restart: ['start over'],
@@ -15,16 +15,10 @@ const ALIASES: ReadonlyMap<string, readonly string[]> = new Map(
     heal: ['recover', 'clear faults'],
     fit: ['show everything'],
     help: ['keys', 'hotkeys'],
-    'next meaningful': ['next meaningful event'],
-    'previous meaningful': ['previous meaningful event'],
-    'skip to verdict': ['skip to the verdict'],
-    'next stop': ['next stop'],
-    'previous stop': ['previous stop'],
-    'before and after': ['twin', 'baseline', 'many seeds'],
-    'compare all': ['sweep', 'parameter sweep', 'sweep one or two settings'],
-    'kept runs': ['kept runs', 'your kept runs'],
+    'before and after': ['baseline', 'many seeds', 'compare runs'],
+    'compare all': ['sweep', 'parameter sweep'],
     'export film': ['film', 'video', 'gif'],
-    'save picture': ['space-time as svg', 'space-time as png'],
+    'save picture': ['svg', 'png'],
     'save data': ['csv'],
   }),
 );

@@ -260,16 +260,12 @@ describe('finding commands', async () => {
     ['latency', 'Show More charts'],
     ['throughput', 'Show More charts'],
     ['kill s1', 'Kill process s1'],
-    ['step by step', 'Step through'],
     ['cut off s1', 'Isolate s1'],
     ['network partition', 'Choose partition sides'],
     ['reset', 'Reset'],
     ['start over', 'Reset'],
-    ['twin', 'Before and after'],
-    ['side by side', 'Before and after'],
-    ['pin as baseline', 'Before and after'],
-    ['first picture', 'Show Diagram'],
-  ])('finds a command by its usual or its former name: %s', (text, title) => {
+    ['baseline', 'Before and after'],
+  ])('finds a command by its usual name: %s', (text, title) => {
     const state = stateWith({ lab: { ...LAB, views: ['statechart', 'space-time'] } });
     const [first] = items(text, state);
     expect(`${first.title} ${first.context ?? ''}`.trim()).toBe(title);

@@ -8,7 +8,6 @@ import type { TextIndex } from '../search/text-index';
 import type { Command } from '../../state/actions/action';
 import { aliasScore } from './aliases';
 import { SEARCH_ONLY_GROUPS } from './commands';
-import { formerNameScore } from './former-names';
 import { SETTINGS_GROUP } from './setting-commands';
 
 /** The number of results that are shown. */
@@ -25,7 +24,7 @@ const RUN_REPLACING_GROUPS: ReadonlySet<string> = new Set(['Experiments', 'Start
 const RESULT_SCORE = 0.6;
 /** The score of a result whose whole title was typed: above the experiments that mention it. */
 const EXACT_RESULT_SCORE = 0.85;
-/** The score of a command whose whole title was typed: above one that has these words as an alias or a former name. */
+/** The score of a command whose whole title was typed: above one that has these words as an alias. */
 const EXACT_TITLE_SCORE = 1.01;
 const MAX_SEARCH_RESULTS = 12;
 
@@ -56,7 +55,7 @@ export function findCommands(commands: readonly Command[], text: string, index?:
     .flatMap((command) => entryOrChoices(command, query))
     .map((command) => ({
       command,
-      score: Math.max(scoreOf(command, query), formerNameScore(command, query)),
+      score: scoreOf(command, query),
     }));
   const scored = withResults(matches, results, query).sort((a, b) => b.score - a.score);
   const threshold = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * MIN_RELATIVE_SCORE);

@@ -3,18 +3,18 @@ import { FIRST_REVISIONS } from '../../../labs/first-revisions';
 import { loadGuide } from '../../../labs/guides';
 import type { Checked } from '../../../patterns/reading/checked';
 import { currentBranch } from '../../../run/shared/log';
-import { labAtRevision, OTHER_VERSION } from '../../../run/shared/saved-moment';
+import { describeOtherVersion, isOfOtherEngine, labAtRevision } from '../../../run/shared/saved-moment';
 import { isOutage, type Guide } from '../../../scenario/formats/guides/guide';
 import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
 import type { Judged } from '../../../scenario/formats/guides/guide-goal';
 import {
   markOf,
+  migrateResult,
   readResult,
   readWork,
   type Result,
   type Work,
 } from '../../../scenario/formats/results/guide-result';
-import { ENGINE_REVISION } from '../../../scenario/formats/revision';
 import type { Lab } from '../../../scenario/lab/types';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { loadOrNotify } from '../../state/loading/on-demand';
@@ -36,11 +36,11 @@ export { leaveGuide, nextSlide, previousSlide, restartGuide } from './player';
 const RESULT_SEGMENT = 'r';
 
 const ownPaths = new WeakMap<Guide, string | null>();
-const ownFingerprints = new WeakMap<Guide, string>();
+const ownGuides = new WeakMap<Guide, OwnGuide>();
 
 /** The digits that identify this guide in a result (its `mark`). */
 export function guideFingerprint(guide: Guide): string {
-  return ownFingerprints.get(guide) ?? markOf(guide);
+  return markOf(ownGuides.get(guide) ?? guide);
 }
 
 /** The path of a guide of the open lab; null when it can only be shared as a file. */
@@ -81,9 +81,16 @@ export async function openOwnGuide(own: OwnGuide, name: string, mode: OpenMode =
   if (!loaded || useShare.getState().home !== home) return;
   const guide = { id: 'own', title: own.title, stops: own.stops };
   ownPaths.set(guide, loaded.path);
-  ownFingerprints.set(guide, markOf(own));
+  ownGuides.set(guide, own);
   await beginGuide(guide, mode, loaded.lab ?? home.lab);
-  if (!loaded.lab || own.engine !== ENGINE_REVISION) notify(OTHER_VERSION, 'warn');
+  if (!loaded.lab || isOfOtherEngine(own))
+    notify(
+      describeOtherVersion(
+        guide.stops.flatMap(({ run }) => run?.inputs ?? []),
+        false,
+      ),
+      'warn',
+    );
 }
 
 /** Tells whether the page runs a user-built system with exactly these nodes. */
@@ -115,11 +122,14 @@ export async function openGuidePath(path: string): Promise<void> {
   }
   const { guide } = useGuide.getState();
   if (!guide || guide === before || savesProgress) return;
-  const read = await readResultCode(
+  const stored = await readResultCode(
     encodedResult,
     guide.id === 'own' ? guideFingerprint(guide) : null,
     `${lab}/${guide.id}`,
   );
+  const read = stored.ok
+    ? { ...stored, value: migrateResult(stored.value, ownGuides.get(guide) ?? guide) }
+    : stored;
   const submittedWork = read.ok
     ? readWork(guide, read.value.answers, read.value.tries, read.value.acts)
     : null;

@@ -21,8 +21,6 @@ export const ENTRY_TYPES = [
 export interface SearchEntry {
   type: (typeof ENTRY_TYPES)[number];
   title: string;
-  /** Its title in earlier releases, which still finds it first. */
-  formerTitle?: string;
   /** The lab or the page that it is a part of. */
   context?: string;
   /** From the root of the site: `#/raft` in the playground, or `docs/` outside it. */

@@ -41,9 +41,7 @@ const normalize = (title: string): string => wordsIn(title).join(' ');
 
 const TITLES = entries
   .toSorted((a, b) => ENTRY_TYPES.indexOf(a.type) - ENTRY_TYPES.indexOf(b.type))
-  .flatMap((entry) =>
-    [entry.title, entry.formerTitle ?? []].flat().map((title) => ({ entry, title: normalize(title) })),
-  );
+  .map((entry) => ({ entry, title: normalize(entry.title) }));
 
 function titled(query: string): SearchEntry[] {
   const typed = normalize(query);

@@ -3,7 +3,8 @@
  * unchanged.
  */
 import { navigate } from 'wouter/use-hash-location';
-import { isSameRun, OTHER_VERSION } from '../../../run/shared/saved-moment';
+import { describeOtherVersion, isSameRun, pointsAtNumber } from '../../../run/shared/saved-moment';
+import { currentBranch } from '../../../run/shared/log';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { labRevision } from '../../../scenario/formats/revision';
@@ -286,7 +287,7 @@ async function restoreViewState(
   name: string,
 ): Promise<void> {
   restoreLabView(lab, moment.speed);
-  restoreSelection(moment.selection);
+  if (moment.selection?.kind !== 'message') restoreSelection(moment.selection);
   void openStoredViews(moment.lab, moment.views);
   restoreLinkZoom(moment);
   if (moment.code) showCode();
@@ -295,20 +296,27 @@ async function restoreViewState(
   if (pendingCallback?.name === name) pendingCallback.onOpen?.();
   pendingCallback = null;
   const actual = await controller.request('moment', {});
-  const title = labTitle(moment.lab, moment.scenario);
-  useShare.setState({
-    arrival: {
-      line: `${name}: ${describeMoment(title, moment)}`,
-      warning:
-        isKnownRevision && actual && isSameRun(moment, { ...actual.position, hash: actual.hash })
-          ? null
-          : OTHER_VERSION,
-    },
-  });
+  const isSame = isKnownRevision && actual && isSameRun(moment, { ...actual.position, hash: actual.hash });
+  const warning = isSame
+    ? null
+    : describeOtherVersion(currentBranch(moment.log).inputs, pointsAtNumber(moment));
+  const line = `${name}: ${describeMoment(labTitle(moment.lab, moment.scenario), moment)}`;
+  useShare.setState({ arrival: { line, warning } });
+  // An embed and the stage have no banner.
+  const hasBanner = !displayModeOf(location.hash).some((mode) => mode === 'embed' || mode === 'stage');
+  if (warning !== null && !hasBanner) notify(warning, 'warn');
   if (moment.beat !== undefined) void restoreLessonStep(moment.beat, moment.pressUs);
-  if (moment.why !== undefined) void replayRequest(moment.why, true);
-  else if (moment.followed !== undefined) void followRequest({ request: moment.followed });
-  else if (moment.step) await showStep(moment.step.size, moment.step.follows);
+  if (isSame) await restorePointers(moment);
+  // A step of the protocol would move the run on from its time.
+  else if (moment.step) await showStep('event', null);
+}
+
+/** Restores what a moment names by number. That needs the same run. */
+async function restorePointers({ selection, why, followed, step }: Moment): Promise<void> {
+  if (selection?.kind === 'message') restoreSelection(selection);
+  if (why !== undefined) void replayRequest(why, true);
+  else if (followed !== undefined) void followRequest({ request: followed });
+  else if (step) await showStep(step.size, step.follows);
 }
 
 /** Selects what a moment or a slide names. A message opens its card, as after a click. */

@@ -15,17 +15,11 @@ describe('the menu Share', () => {
   });
 
   it.each([
-    ['Share this moment', 'Copy link'],
-    ['Embed in a page', 'Embed…'],
-    ['Topology as SVG', 'Save a picture…'],
-    ['Sequence diagram as PNG', 'Save a picture…'],
-    ['space-time as svg', 'Save a picture…'],
-    ['Video or GIF', 'Save a video…'],
-    ['Metrics as CSV', 'Save data…'],
-    ['Make a guide', 'Make an assignment…'],
-    ['Make a challenge', 'Make an assignment…'],
+    ['svg', 'Save a picture…'],
+    ['gif', 'Save a video…'],
+    ['csv', 'Save data…'],
     ['ShiViz', 'Trace as a ShiViz log'],
-  ])('is found by its former name %s', (text, title) => {
+  ])('is found by the format %s', (text, title) => {
     const [best] = findCommands(shareCommands(useLab.getState()), text);
     expect(best.commands[0].title).toBe(title);
   });

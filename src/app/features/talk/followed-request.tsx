@@ -7,11 +7,12 @@ import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { captionAt, placePlayhead } from '../../state/why/player';
 import { highlightRequest, storeSlideReplay } from '../../state/why/store';
 import { LatencyBar } from '../why/replay/latency-bar';
+import { differingSlides } from './differing-slides';
 
 export function FollowedRequest(): ReactNode {
   const slide = useGuide((state) => (state.phase === 'astray' ? undefined : runSlideOf(state)));
   const isStanding = useGuide(({ phase }) => phase === 'standing');
-  const request = slide?.followed;
+  const request = slide && !differingSlides.has(slide) ? slide.followed : undefined;
   useEffect(() => {
     if (request === undefined) return undefined;
     highlightRequest(request);

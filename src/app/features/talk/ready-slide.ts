@@ -8,6 +8,7 @@ import { LATEST_START_SEC } from '../lesson/player';
 import { stepRequestOf } from '../../state/lesson/layout';
 import { RunAhead } from '../../state/run/run-ahead';
 import type { RunStart } from '../../state/run/run-position';
+import { differingSlides } from './differing-slides';
 
 export interface SlideRun {
   staged: StagedLessonStep | null;
@@ -43,14 +44,17 @@ export class ReadySlide {
 
   /** Compares the slide with the state that its run has reached. */
   differsFrom({ position, hash }: ResponseOf<'moment'>): boolean {
-    return !this.lab.isKnown || !isAsSaved(this.slide, { ...position, hash });
+    const differs = !this.lab.isKnown || !isAsSaved(this.slide, { ...position, hash });
+    if (differs) differingSlides.add(this.slide);
+    return differs;
   }
 
   /** The worker keeps the runs of the last few lesson steps, from which it draws their charts. */
   async stageLesson(): Promise<StagedLessonStep | null> {
     const { lesson, lab, home } = this.lab;
     const { step = 0, pressUs } = this.slide.lesson ?? {};
-    if (!this.ahead || !lesson || lab !== home.lab || step === 0 || pressUs === undefined) return null;
+    const hasSteps = lab === home.lab || lab.keepsLessonSteps;
+    if (!this.ahead || !lesson || !hasSteps || step === 0 || pressUs === undefined) return null;
     const press = { seed: this.start.spec.seed, atSec: pressUs / US_PER_S };
     if (press.atSec > LATEST_START_SEC) return null;
     return this.ahead

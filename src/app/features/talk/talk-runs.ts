@@ -4,7 +4,7 @@
  */
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { StagedLessonStep } from '../../../protocol/messages';
-import { OTHER_VERSION } from '../../../run/shared/saved-moment';
+import { describeOtherVersion, pointsAtNumber } from '../../../run/shared/saved-moment';
 import type { SlideLab } from '../../../run/shared/saved-slide';
 import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { savedVariantProblem } from '../../../scenario/lab/variant-id';
@@ -93,13 +93,14 @@ export class TalkRuns implements SlideRuns {
     const slide = stops[index]?.slide;
     if (!isRunSlide(slide)) throw new Error('Only a slide with a run plays on.');
     await this.drawn;
-    const run = slide.lesson?.step ? await this.prepare(index)?.result : undefined;
+    const run = slide.lesson?.step || slide.events ? await this.prepare(index)?.result : undefined;
+    if (run?.ok && run.value.differs) this.warnOnce(index, describeDifference(slide));
     const { spec, lab, position } = useLab.getState();
     const inputs = slideInputs(slide);
     const ownPace = slide.pace ?? lab?.scenario.pace ?? 1;
     const idleUntilUs = inputs.length === 0 ? 0 : Math.min(...inputs.map(({ atUs }) => atUs));
     const fromUs = Math.max(position.us, Math.round(idleUntilUs - IDLE_LEAD_SEC * ownPace * US_PER_S));
-    if (spec && run?.ok) this.noteLesson(spec, slide, run.value.staged);
+    if (spec && run?.ok && slide.lesson?.step) this.noteLesson(spec, slide, run.value.staged);
     const hasOwnPace = slide.pace !== undefined;
     const step = hasOwnPace || !run?.ok ? null : run.value.staged;
     // The part of the way that lies in a lesson step has the pace of that step.
@@ -175,17 +176,23 @@ export class TalkRuns implements SlideRuns {
       },
     });
     if (!isOpen) return useLab.getState().failure ?? 'Its run could not be opened.';
-    restoreSelection(slide.selection ?? null);
+    const isMessage = slide.selection?.kind === 'message';
+    restoreSelection(isMessage ? null : (slide.selection ?? null));
     restoreLinkZoom({ chart: slide.zoom, us: slideUs(slide) });
     // The first frame comes before this answer. After it, a change of position is the speaker's.
     await controller.request('holds', { claims: [] });
     const reached = ready.ahead ? null : await controller.request('moment', {});
     const differs = reached ? ready.differsFrom(reached) : run.value.differs;
-    if (slide.step) await showStep(slide.step.size, slide.step.follows);
-    const warning = differs ? OTHER_VERSION : savedVariantProblem(slide, lab.lesson);
-    if (warning !== null && !this.warned.has(index)) notify(`Slide ${number}: ${warning}`, 'warn');
-    this.warned.add(index);
+    if (isMessage && !differs) restoreSelection(slide.selection ?? null);
+    if (slide.step) await (differs ? showStep('event', null) : showStep(slide.step.size, slide.step.follows));
+    this.warnOnce(index, differs ? describeDifference(slide) : savedVariantProblem(slide, lab.lesson));
     return null;
+  }
+
+  private warnOnce(index: number, warning: string | null): void {
+    if (warning !== null && !this.warned.has(index))
+      notify(`Slide ${slideNumberOf(this.talk.guide, index)}: ${warning}`, 'warn');
+    this.warned.add(index);
   }
 
   /** Sets all that belongs to a slide outside the store of its run. */
@@ -219,6 +226,10 @@ export class TalkRuns implements SlideRuns {
     showTalkSlide(this.talk.guide, index, { card });
     select(null);
   }
+}
+
+function describeDifference(slide: RunSlide): string {
+  return describeOtherVersion(slide.inputs ?? [], pointsAtNumber(slide));
 }
 
 async function withProgress<T>(slideNumber: number, work: Promise<T>): Promise<T> {

@@ -52,5 +52,5 @@ export function deleteBookmark({ id, us }: Bookmark): void {
 /** Goes to a bookmark and to its branch. */
 export async function goToBookmark({ branch, us, events }: Bookmark): Promise<void> {
   if (useLab.getState().log?.current !== branch) await controller.switchBranch(branch);
-  await controller.seek(us, events);
+  await controller.seek(us, events, true);
 }

@@ -7,14 +7,12 @@ import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import type { Lab } from '../../../scenario/lab/types';
 import { OWN_LAB } from '../../../scenario/system/types';
 import type { MenuGroup } from '../../../ui/menu';
-import { FORMER_NAMES } from '../../features/commands/former-names';
 import { realismOf } from '../../features/help/how-real';
 import { loadTextIndex } from '../../features/search/load-index';
 import { installFakeBrowser, openPage } from '../../state/run/testing/page';
 import { defaultViews, otherViews, TOPOLOGY } from '../../state/view-choice';
 import type { OpenViews } from '../../views/use-shown-views';
 
-const textIndex = await loadTextIndex();
 
 installFakeBrowser();
 
@@ -194,25 +192,6 @@ it(
     expect(await refusalIn('social-feed')).toBeNull();
     for (const id of ['raft', OWN_LAB])
       expect(await refusalIn(id), id).toBe('The diagram has all nodes already.');
-  },
-  TIMEOUT_MS,
-);
-
-it(
-  'the palette ranks a command first under each of its former names',
-  async () => {
-    const shell = await openShell();
-    const missing = new Set<string>([...FORMER_NAMES.values()].flat());
-    for (const id of ['raft', 'cache-eviction', 'database-choice']) {
-      await shell.open(id);
-      const commands = shell.commands();
-      for (const [present, names] of FORMER_NAMES)
-        for (const name of names.filter((one) => missing.has(one))) {
-          const first = shell.app.findCommands(commands, name, textIndex).at(0)?.commands[0];
-          if (first?.id === present || first?.title.replace('…', '') === present) missing.delete(name);
-        }
-    }
-    expect([...missing]).toEqual([]);
   },
   TIMEOUT_MS,
 );

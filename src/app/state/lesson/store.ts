@@ -55,7 +55,7 @@ export function enterLesson(lab: Lab, lesson: Lesson | null, isPlainUrl: boolean
 /** The lesson of the lab on screen; null while a file or link has replaced its scenario. */
 export function lessonFor({ lab }: Pick<LabState, 'lab'>): Lesson | null {
   const state = useLesson.getState();
-  return lab === state.lab ? state.lesson : null;
+  return lab === state.lab || lab?.keepsLessonSteps ? state.lesson : null;
 }
 
 /** The lesson that has the variants of the lab on screen. Unlike its steps, they exist in an earlier revision too. */

@@ -51,7 +51,7 @@ export class RunController {
   private readonly playback = new PlaybackMachine(storePlayback);
   private readonly ticker: Ticker = new Ticker(this);
   private restartLimit = new RestartLimit();
-  private seekTo: { us: number; events?: number } | null = null;
+  private seekTo: Requests['seek']['ask'] | null = null;
   private readonly tickPlan = new TickPlan();
   /** The run that is being opened in place of the one on screen. */
   private opening: RunId | null = null;
@@ -275,13 +275,13 @@ export class RunController {
   }
 
   /** Goes to a time, or to the moment after a number of events. During a jump, only the latest request is kept. */
-  async seek(us: number, events?: number): Promise<void> {
+  async seek(us: number, events?: number, isStored?: boolean): Promise<void> {
     const busy = this.seekTo !== null;
-    this.seekTo = { us: Math.max(0, Math.round(us)), events };
+    this.seekTo = { us: Math.max(0, Math.round(us)), events, isStored };
     if (busy) return;
     this.playback.send({ type: 'seek' });
     while (this.seekTo !== null) {
-      const target: { us: number; events?: number } = this.seekTo;
+      const target: Requests['seek']['ask'] = this.seekTo;
       await this.request('seek', target);
       if (this.seekTo === target) this.seekTo = null;
     }

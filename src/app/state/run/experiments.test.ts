@@ -17,7 +17,8 @@ installFakeBrowser();
 describe('an experiment that is started while an older moment is on screen', () => {
   it('runs on the scenario of the lab, and leads back to that of the moment', async () => {
     const { state, done } = await openPage();
-    const { loadLab, loadReleased } = await import('../../../labs/index');
+    const { loadLab } = await import('../../../labs/index');
+    const { loadReleased } = await import('../../../run/shared/released-lab');
     const { labRevision } = await import('../../../scenario/formats/revision');
     const { labWith } = await import('../../../scenario/lab/fitted');
     const { useLab } = await import('./store');

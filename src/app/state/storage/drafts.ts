@@ -25,7 +25,7 @@ export interface StoredDraft {
   text: string;
 }
 
-/** The earliest releases wrote only `savedAtMs` and `moment`, and still read them. */
+/** The earliest releases wrote only `savedAtMs` and `moment`. */
 export const DRAFT_FORMAT: StorageFormat = { subject: 'draft', version: 1, migrations: { 0: (old) => old } };
 
 export function randomId(): string {

@@ -54,8 +54,7 @@ usePrefs.subscribe((prefs, before) => {
     ...fieldsOf(loadFields(STORAGE_KEY, FORMAT).state),
     ...Object.fromEntries(changed),
   };
-  // The earliest releases accept only their own version number, 0.
-  saveFields(STORAGE_KEY, FORMAT, { state, version: 0 });
+  saveFields(STORAGE_KEY, FORMAT, { state });
 });
 
 const LIGHT_THEME_QUERY = '(prefers-color-scheme: light)';

@@ -3,7 +3,7 @@
  */
 import * as v from 'valibot';
 import { checkScenario, sloForm } from '../../../scenario/formats/scenarios/schema';
-import { shortenIfLarge } from '../../../scenario/formats/scenarios/shorten';
+import { shortenScenario } from '../../../scenario/formats/scenarios/shorten';
 import { emptyScenario, type Scenario } from '../../../scenario/system/types';
 import { randomId } from './drafts';
 import {
@@ -74,7 +74,7 @@ export function saveSystem(system: OwnSystem): OwnSystem {
     stamp: randomId(),
     savedAtMs: Date.now(),
   };
-  saveFields(KEY_PREFIX + saved.id, FORMAT, { ...saved, scenario: shortenIfLarge(saved.scenario) });
+  saveFields(KEY_PREFIX + saved.id, FORMAT, { ...saved, scenario: shortenScenario(saved.scenario) });
   return saved;
 }
 

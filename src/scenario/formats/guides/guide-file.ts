@@ -15,9 +15,10 @@ import {
 } from '../checking';
 import { stopUs, type Guide, type Stop } from './guide';
 import { migrate } from '../migrate';
+import { migrateGuide } from '../migrations/stored-runs';
 import { knobs, MOMENT_LIMITS, revisionText, type Moment } from '../links/moment';
 import { checkScenario } from '../scenarios/schema';
-import { shortenIfLarge } from '../scenarios/shorten';
+import { shortenScenario } from '../scenarios/shorten';
 import { parseInput } from '../../text/read-input';
 
 export const GUIDE_VERSION = 1;
@@ -35,7 +36,11 @@ export const GUIDE_LIMITS = {
 };
 
 /** A guide with the scenario that it was made for, named as a moment names it. */
-export type OwnGuide = Pick<Moment, 'lab' | 'scenario' | 'engine' | 'revision'> & Omit<Guide, 'id'>;
+export type OwnGuide = Pick<Moment, 'lab' | 'scenario' | 'engine' | 'revision'> &
+  Omit<Guide, 'id'> & {
+    /** The guide as it was read, if it is of an older engine revision. Results of that time name it by its mark. */
+    stored?: OwnGuide;
+  };
 
 const said = (length: number) => v.pipe(textOf(length), v.regex(/\S/, 'must not be empty'));
 const seconds = between(0, GUIDE_LIMITS.seconds);
@@ -159,7 +164,7 @@ export function writeGuide({ lab, engine, revision, title, stops, scenario }: Ow
     revision,
     title,
     stops,
-    ...(scenario && { scenario: shortenIfLarge(scenario) }),
+    ...(scenario && { scenario: shortenScenario(scenario) }),
   };
 }
 
@@ -185,7 +190,10 @@ export function checkGuide(content: unknown, whereabouts = NOWHERE): Checked<Own
   const own =
     scenario === undefined ? null : checkScenario(scenario, (path) => whereabouts(['scenario', ...path]));
   if (own?.ok === false) return own;
-  return { ok: true, value: { lab, engine, revision, title, stops, scenario: own?.value ?? null } };
+  return {
+    ok: true,
+    value: migrateGuide({ lab, engine, revision, title, stops, scenario: own?.value ?? null }),
+  };
 }
 
 /** The problems with a stop that its schema cannot express. */

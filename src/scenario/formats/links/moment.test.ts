@@ -190,35 +190,3 @@ describe('anything at all', () => {
     );
   });
 });
-
-describe('a moment of an older version', () => {
-  /** An invented version 0, with times in milliseconds and without a speed. */
-  const zero = written({ version: 0, us: undefined, speed: undefined, ms: 4_123 });
-  const migrations = {
-    0: ({ ms, ...old }: Readonly<Record<string, unknown>>) => ({
-      ...old,
-      version: 1,
-      us: Number(ms) * 1_000,
-      speed: 1,
-    }),
-  };
-
-  it('is brought up to this one, and then checked as any other', () => {
-    const checked = checkMoment(zero, migrations);
-    expect(checked).toEqual({ ok: true, value: { ...smallMoment, us: 4_123_000, speed: 1 } });
-    const broken = checkMoment({ ...zero, ms: 'soon' }, migrations);
-    expect(!broken.ok && broken.problem).toContain('us of the moment must be a number; it is NaN.');
-  });
-
-  it('that makes the step itself stumble is refused in a sentence', () => {
-    const stumbling = {
-      0: () => {
-        throw new TypeError('cannot read');
-      },
-    };
-    expect(checkMoment(zero, stumbling)).toEqual({
-      ok: false,
-      problem: 'The moment could not be brought from version 0 to 1.',
-    });
-  });
-});

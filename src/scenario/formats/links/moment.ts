@@ -20,7 +20,8 @@ import {
   withPlace,
   type Whereabouts,
 } from '../checking';
-import { migrate, type Migrations } from '../migrate';
+import { migrate } from '../migrate';
+import { migrateMoment } from '../migrations/stored-runs';
 import { checkScenario, LIMITS, programForm } from '../scenarios/schema';
 import { CODE_LAB, OWN_LAB, type Program, type Scenario } from '../../system/types';
 import { MOMENT_VERSION, MOST_EVENTS, optional } from './write-moment';
@@ -230,25 +231,17 @@ export const momentForm = v.strictObject({
 /** The type of a moment in files. */
 export type WrittenMoment = v.InferOutput<typeof momentForm>;
 
-/** Steps from older versions to this one. There is no older version yet. */
-const MIGRATIONS: Migrations = {};
-
 /**
  * Checks an external moment of any known version. The result is the moment, or one sentence with the problem and its
  * place. The caller must check whether knobs and targets fit the lab. @param whereabouts returns the places of parts
  * in a file
  */
-export function checkMoment(
-  content: unknown,
-  migrations = MIGRATIONS,
-  latest = MOMENT_VERSION,
-  whereabouts = NOWHERE,
-): Checked<Moment> {
+export function checkMoment(content: unknown, whereabouts = NOWHERE): Checked<Moment> {
   const outlaw = outlawProblem(content, 'moment', whereabouts);
   if (outlaw !== null) return { ok: false, problem: outlaw };
   if (typeof content !== 'object' || content === null || Array.isArray(content))
     return { ok: false, problem: 'The moment must be an object.' };
-  const current = migrate(content, (content as { version?: unknown }).version, latest, migrations, 'moment');
+  const current = migrate(content, (content as { version?: unknown }).version, MOMENT_VERSION, {}, 'moment');
   if (!current.ok) return { ok: false, problem: withPlace(current.problem, whereabouts(['version'])) };
   const result = v.safeParse(momentForm, current.value, { abortEarly: true });
   if (!result.success) return { ok: false, problem: describeIssue(result.issues[0], 'moment', whereabouts) };
@@ -325,6 +318,16 @@ function assemble(from: WrittenMoment, whereabouts: Whereabouts): Checked<Moment
   const run = { lab, scenario: scenarioChecked?.value ?? null, engine, revision, knobs: turned, seed };
   return {
     ok: true,
-    value: { ...run, log, us, events, selection: selected, views, speed, hash, ...optional(from) },
+    value: migrateMoment({
+      ...run,
+      log,
+      us,
+      events,
+      selection: selected,
+      views,
+      speed,
+      hash,
+      ...optional(from),
+    }),
   };
 }

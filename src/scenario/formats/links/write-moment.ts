@@ -2,7 +2,7 @@
 import type { Input } from '../../../kernel/shared/input';
 import { fileStem } from '../file-names';
 import type { Moment, MomentBranch, WrittenMoment } from './moment';
-import { shortenIfLarge } from '../scenarios/shorten';
+import { shortenScenario } from '../scenarios/shorten';
 import { NOTE_LENGTH, TITLE_LENGTH } from '../text-lengths';
 
 export const MOMENT_VERSION = 1;
@@ -16,7 +16,7 @@ export function writeMoment(moment: Moment): WrittenMoment {
   return {
     version: MOMENT_VERSION,
     lab: rest.lab,
-    ...(scenario ? { scenario: shortenIfLarge(scenario) } : {}),
+    ...(scenario ? { scenario: shortenScenario(scenario) } : {}),
     engine: rest.engine,
     revision: rest.revision,
     knobs: rest.knobs,

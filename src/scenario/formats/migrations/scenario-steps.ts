@@ -1,8 +1,7 @@
 /** The steps from each older version of a scenario to the next. They get unchecked content, and leave mistakes as they are. */
 import * as v from 'valibot';
-import type { ParamValue } from '../../../kernel/shared/params';
 import type { Migrations } from '../migrate';
-import { BACKOFF_NAMES, baseDelayMs, defaultCapMs, FIRST_BASE_MS, FORMER_UNIT_MS } from './backoff-unit';
+import { convertUnit } from './backoff-unit';
 import { isRetired } from './retired-switches';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -27,17 +26,7 @@ function dropRetiredSwitches(node: NodeWithParams): NodeWithParams {
 }
 
 function convertBackoffUnit(node: NodeWithParams): NodeWithParams {
-  const params = { ...node.params };
-  for (const { backoff, base, cap } of BACKOFF_NAMES) {
-    const capMs = params[cap] ?? defaultCapMs(node.kind);
-    if (typeof capMs !== 'number') continue;
-    // A cap below the new default would be refused. The kinds of sagas have a cap, and no base.
-    const needsBase = capMs < FIRST_BASE_MS && !node.kind.startsWith('saga-');
-    const unitMs = params[base] ?? (needsBase ? FORMER_UNIT_MS : undefined);
-    if (typeof unitMs === 'number')
-      params[base] = baseDelayMs(unitMs, params[backoff] as ParamValue | undefined, capMs);
-  }
-  return { ...node, params };
+  return { ...node, params: convertUnit(node.kind, node.params) };
 }
 
 /** A file that was written by hand needs no version, so it may be of any release. Its values are those of today. */

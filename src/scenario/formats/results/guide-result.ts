@@ -6,8 +6,9 @@ import { describeIssue, listOf, outlawProblem, textOf, wholeBetween } from '../c
 import { isOutage, type Guide } from '../guides/guide';
 import { GUIDE_LIMITS, type OwnGuide } from '../guides/guide-file';
 import { knobs } from '../links/moment';
+import { migrateTry } from '../migrations/stored-runs';
 import { pack, unpack } from '../pack';
-import { digitsOf, guideRevision } from '../revision';
+import { digitsOf, FIRST_HASHED_ENGINE, guideRevision } from '../revision';
 
 /** Results of version 1 are the answers alone, and do not name their version. */
 export const RESULT_VERSION = 2;
@@ -44,7 +45,11 @@ const RELEASED_MARKS: Readonly<Partial<Record<string, string>>> = {
 
 /** Eight digits by which a result names its guide. A lab's guide keeps them when only its words change. */
 export function markOf(guide: Guide | OwnGuide): string {
-  if (!('id' in guide)) return digitsOf(sorted([guide.lab, guide.revision, guide.title, guide.stops]));
+  if (!('id' in guide)) {
+    // A result shows by its mark in which terms its settings are.
+    const engine = guide.engine >= FIRST_HASHED_ENGINE ? [guide.engine] : [];
+    return digitsOf(sorted([guide.lab, guide.revision, guide.title, guide.stops, ...engine]));
+  }
   if (!isOutage(guide)) return guideRevision(guide);
   const actions = guide.stops.map(({ inputs, onCall }) => [
     inputs,
@@ -56,6 +61,20 @@ export function markOf(guide: Guide | OwnGuide): string {
   ]);
   const digits = digitsOf([guideRevision(guide), actions]);
   return RELEASED_MARKS[digits] ?? digits;
+}
+
+/** A result that was made for an own guide under an older engine revision, in the terms of today. Others stay. */
+export function migrateResult<T extends Pick<Result, 'mark' | 'tries'>>(
+  result: T,
+  guide: Guide | OwnGuide,
+): T {
+  const stored = 'stored' in guide ? guide.stored : undefined;
+  if (!stored || result.mark !== markOf(stored)) return result;
+  const tries = Object.entries(result.tries).map(([index, tried]): [string, KnobValues] => [
+    index,
+    Number(index) < stored.stops.length ? migrateTry(stored, Number(index), tried) : tried,
+  ]);
+  return { ...result, mark: markOf(guide), tries: Object.fromEntries(tries) };
 }
 
 function sorted(data: unknown): unknown {

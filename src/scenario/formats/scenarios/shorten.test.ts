@@ -5,7 +5,7 @@ import { labEntries, loadLab } from '../../../labs/index';
 import { pack } from '../pack';
 import { builtIn } from '../../model/parts';
 import { checkScenario } from './schema';
-import { shortenIfLarge, shortenScenario } from './shorten';
+import { shortenScenario } from './shorten';
 import { emptyScenario, type Scenario, type ScenarioNode } from '../../system/types';
 import { readScenario } from '../../written/read';
 
@@ -51,13 +51,6 @@ describe('the short form', () => {
     expect(scenario.slo).toEqual(tiers(1).slo);
     expect(JSON.stringify(read(short))).toBe(JSON.stringify(scenario));
     expect(checkedText(short)).toBe(checkedText(scenario));
-  });
-
-  it('is not used in the recording of a system that earlier releases can hold', () => {
-    const [held, larger] = [40, 45].map((count) => read(tiers(count)));
-    expect([held.links.length, larger.links.length]).toEqual([1842, 2297]);
-    expect(shortenIfLarge(held)).toBe(held);
-    expect(shortenIfLarge(larger).nodes).toHaveLength(6);
   });
 
   it('keeps the scenario of each lab', async () => {

@@ -15,16 +15,9 @@ import type { Scenario, ScenarioLink, ScenarioNode } from '../../system/types';
 
 /** The most names at the second end of one link. */
 export const MOST_NAMES_AT_END = 8;
-/** Earlier releases hold this many, and must still read the recordings of such systems. */
-const MANY_LINKS = 2_000;
 
 export function shortenScenario(scenario: Scenario): ShortScenario {
   return { ...scenario, nodes: shortenNodes(scenario.nodes), links: shortenLinks(scenario) };
-}
-
-/** For recordings, talks and the browser's storage, where only a large system needs the short form. */
-export function shortenIfLarge(scenario: Scenario): ShortScenario {
-  return scenario.links.length > MANY_LINKS ? shortenScenario(scenario) : scenario;
 }
 
 function shortenNodes(nodes: readonly ScenarioNode[]): ShortNode[] {

@@ -16,10 +16,11 @@ import {
   type Whereabouts,
 } from '../checking';
 import { migrate } from '../migrate';
+import { migrateSlide } from '../migrations/stored-runs';
 import { inputForm, inputProblem, MOMENT_LIMITS, momentForm } from '../links/moment';
 import { parseInput } from '../../text/read-input';
 import { checkScenario, LIMITS } from '../scenarios/schema';
-import { shortenIfLarge } from '../scenarios/shorten';
+import { shortenScenario } from '../scenarios/shorten';
 import type { RunSlide, Talk, TalkSlide } from './talk';
 import { CODE_LAB, OWN_LAB, type Scenario } from '../../system/types';
 
@@ -181,7 +182,7 @@ export function writeTalk({ title, slides }: Talk): object {
     version: TALK_VERSION,
     title,
     slides: written,
-    ...(scenarios.size > 0 && { scenarios: [...scenarios.values()].map(shortenIfLarge) }),
+    ...(scenarios.size > 0 && { scenarios: [...scenarios.values()].map(shortenScenario) }),
   };
 }
 
@@ -233,7 +234,7 @@ function checkSlide(
   const lacksScenario = !scenario && (place !== undefined || slide.lab === OWN_LAB);
   const problem = lacksScenario ? 'Its scenario is missing.' : runProblem(slide);
   if (problem !== null) return refuse(withPlace(problem, whereabouts([])));
-  return { ok: true, value: { ...slide, ...(scenario && { scenario: scenario.value }) } };
+  return { ok: true, value: migrateSlide({ ...slide, ...(scenario && { scenario: scenario.value }) }) };
 }
 
 /** The problems with the run of a slide that its schema cannot express. */

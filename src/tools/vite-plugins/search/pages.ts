@@ -13,28 +13,19 @@ export const PAGES: readonly SearchEntry[] = [
     'Answer interview questions, and check each answer in a run.',
     'system design interview practice, quiz, flashcards',
   ),
-  {
-    ...page('Build a system', '#/build', 'Draw a system, then break it.', 'builder, editor, architecture'),
-    formerTitle: 'Build your own',
-  },
-  {
-    ...page(
-      'Design challenges',
-      '#/challenges',
-      'Design a system that survives faults.',
-      'system design practice',
-    ),
-    formerTitle: 'Challenges',
-  },
-  {
-    ...page(
-      'Code exercises',
-      '#/code',
-      'Program a node, from echo to Raft, and have it checked under faults.',
-      'coding exercises, JavaScript, TypeScript, Maelstrom, Gossip Glomers',
-    ),
-    formerTitle: 'Write your own',
-  },
+  page('Build a system', '#/build', 'Draw a system, then break it.', 'builder, editor, architecture'),
+  page(
+    'Design challenges',
+    '#/challenges',
+    'Design a system that survives faults.',
+    'system design practice',
+  ),
+  page(
+    'Code exercises',
+    '#/code',
+    'Program a node, from echo to Raft, and have it checked under faults.',
+    'coding exercises, JavaScript, TypeScript, Maelstrom, Gossip Glomers',
+  ),
   page(
     'Example talk',
     '#/talk/guide/how-systems-fail',

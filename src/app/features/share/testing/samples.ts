@@ -5,6 +5,7 @@ import type { ActionName } from '../../../../kernel/shared/input';
 import { loadLab } from '../../../../labs/index';
 import { createLog } from '../../../../run/shared/log';
 import { Session } from '../../../../run/session';
+import { seekStored } from '../../../../run/stored-position';
 import { nodeKinds } from '../../../../nodes/index';
 import type { Moment } from '../../../../scenario/formats/links/moment';
 import { builtIn } from '../../../../scenario/model/parts';
@@ -41,7 +42,7 @@ async function loadOriginalLab(id: string): Promise<OriginalLab> {
 export async function openMoment(moment: Moment): Promise<{ stand: RunPosition; known: boolean }> {
   const { spec, at, known } = await startOfMoment(moment, await loadOriginalLab(moment.lab));
   const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
-  session.returnTo(at.events, at.us);
+  seekStored(session, at.us, at.events);
   return { stand: positionOf(session), known };
 }
 
