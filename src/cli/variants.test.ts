@@ -50,3 +50,18 @@ it.each([
   expect(code).toBe(2);
   expect(err).toMatch(sentence);
 });
+
+it.each([
+  [['load-balancing', '--variant=ip-hash'], 'ip-hash', 'variant ip-hash\n'],
+  [
+    ['load-balancing', '--variant=ip-hash', '--input=1ms set lb.strategy random'],
+    'random',
+    'variant random\n',
+  ],
+  [['load-balancing'], 'round-robin', 'variant round-robin, with other settings than on the page;'],
+  [['load-balancing', '--set=lb.strategy=moduloHash'], null, 'variant none: these settings select none'],
+  [['zab'], null, 'variant none: this lab has no variants'],
+])('run %j names its variant', async (words, variant, line) => {
+  expect((await sim('run', ...words, '--until=10ms')).out).toContain(line);
+  expect(JSON.parse((await sim('run', ...words, '--until=10ms', '--json')).out)).toMatchObject({ variant });
+});

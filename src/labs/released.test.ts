@@ -93,6 +93,18 @@ describe('a released scenario', () => {
     },
   );
 
+  it('has the values with which it ran, also in its variants', async () => {
+    const { lab } = labs.find(({ id }) => id === 'retries') ?? expect.fail();
+    const { scenario, variants } = (await loadReleased('retries', lab, 'b42dd539')) ?? expect.fail();
+    expect(scenario.nodes[0].params).toMatchObject({
+      retryBaseMs: 200,
+      skipsDead: false,
+      triesOthers: false,
+    });
+    const exponential = variants?.list.find(({ id }) => id === 'exponential-backoff');
+    expect(exponential?.knobs).toEqual({ 'clients.retryBackoff': 'exponential', 'clients.retryBaseMs': 500 });
+  });
+
   it('takes places and titles from the lab of today, and is nothing for an unknown revision', async () => {
     const [{ id, lab }] = labs.filter((one) => released.includes(`lab ${one.id}`));
     const moved = lab.scenario.nodes.map((node) => ({ ...node, at: [1, 2] as const }));

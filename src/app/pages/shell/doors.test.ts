@@ -13,7 +13,6 @@ import { installFakeBrowser, openPage } from '../../state/run/testing/page';
 import { defaultViews, otherViews, TOPOLOGY } from '../../state/view-choice';
 import type { OpenViews } from '../../views/use-shown-views';
 
-
 installFakeBrowser();
 
 const MAX_ENTRIES = 7;

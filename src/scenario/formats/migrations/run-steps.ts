@@ -61,6 +61,7 @@ export const RUN_STEPS: Readonly<Record<number, (run: StoredRun) => StoredRun>> 
     const scenario = run.scenario && { ...run.scenario, nodes: run.scenario.nodes.map(stateFormerDefaults) };
     const paramsOf = (name: string): Readonly<ParamValues> =>
       (scenario ? nodeCalled(scenario, name)?.params : BACKOFFS_OF_LABS.get(`${run.lab} ${name}`)) ?? {};
-    return { ...run, scenario, ...convertUnitsOfRun(dropRetiredSettings(run), paramsOf) };
+    const { knobs, inputs } = convertUnitsOfRun(dropRetiredSettings(run), paramsOf);
+    return { ...run, scenario, knobs, inputs };
   },
 };
