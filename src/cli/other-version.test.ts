@@ -20,14 +20,15 @@ afterAll(() => {
 
 const inputs = ['1s drop lb->s1#9', '3s crash s1', '3s crash s2', '3s crash s3'];
 const US = 3_000_000;
+const before = runFor(lab, 2.999_999, { inputs }).sim.world.events;
 const all = runFor(lab, 3, { inputs }).sim.world.events;
 
-// The last three events are the crashes, in the same microsecond.
+// The crashes are among the events of the last microsecond.
 it.each([
   [1, all],
   [Math.round(all / 2), all],
-  [all - 3, all],
-  [all - 2, all - 2],
+  [before, all],
+  [before + 1, before + 1],
   [all, all],
   [2 * all, all],
 ])('a stored count of %i events lands at its time, after %i', async (events, expected) => {

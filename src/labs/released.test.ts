@@ -95,7 +95,7 @@ describe('a released scenario', () => {
 
   it('has the values with which it ran, also in its variants', async () => {
     const { lab } = labs.find(({ id }) => id === 'retries') ?? expect.fail();
-    const { scenario, variants } = (await loadReleased('retries', lab, 'b42dd539')) ?? expect.fail();
+    const { scenario, variants } = (await loadReleased('retries', lab, 'e1005562')) ?? expect.fail();
     expect(scenario.nodes[0].params).toMatchObject({
       retryBaseMs: 200,
       skipsDead: false,

@@ -66,7 +66,7 @@ export function keepsLessonSteps(
   lesson: Lesson | null,
   released: { scenario: Scenario; variants?: ReleasedVariants },
 ): boolean {
-  const { nodes, links } = released.scenario;
+  const { nodes, links, warmUpSec } = released.scenario;
   const hasValuesOf = ({ id, params = {} }: ScenarioNode): boolean => {
     const former = nodes.find((node) => node.id === id)?.params;
     return Object.entries(params).every(([param, value]) => former?.[param] === value);
@@ -74,6 +74,7 @@ export function keepsLessonSteps(
   return (
     lesson !== null &&
     releasedLessonOf(today, lesson, released) === lesson &&
+    warmUpSec === today.scenario.warmUpSec &&
     JSON.stringify(links) === JSON.stringify(today.scenario.links) &&
     today.scenario.nodes.every(hasValuesOf)
   );
