@@ -101,8 +101,9 @@ describe('a program for Maelstrom', () => {
       [program, 'n0'],
       [{ ...program, isUnfitted: true }, 'n1'],
     ] as const) {
-      const revision = labRevision({ scenario: scenarioOf(exercise, made), invariants: INVARIANTS });
-      expect(idsOf('ids', programAsMade(exercise, program, revision))[0]).toBe(first);
+      const lab = { scenario: scenarioOf(exercise, made), invariants: INVARIANTS };
+      for (const revision of [labRevision(lab), labRevision(lab, { engine: 3, guest: [1, '4dc2ff0d'] })])
+        expect(idsOf('ids', programAsMade(exercise, program, revision))[0]).toBe(first);
     }
   });
 

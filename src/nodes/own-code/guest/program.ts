@@ -5,7 +5,7 @@ export type Program = { readonly language: 'js' | 'ts'; readonly source: string 
 export const MAIN = 'main';
 
 /** What runs depend on beside the source: the version of the API, and the start of the SHA-256 of `quickjs.wasm`. */
-export const GUEST_REVISION = [1, '4dc2ff0d'] as const;
+export const GUEST_REVISION: readonly [api: number, checksum: string] = [2, 'c1241b24'];
 
 export const MOST_CODE_BYTES = 1_000_000;
 /** Each has its own memory of WebAssembly, and a browser gives a page only so many. */

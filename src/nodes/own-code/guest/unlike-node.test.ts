@@ -1,4 +1,4 @@
-/** Code that would do something else in Node runs as released, and gets a warning with its line. */
+/** Code that would do something else in Node gets a warning with its line. */
 import { expect, it } from 'vitest';
 import { tried } from '../testing/programs';
 

@@ -75,9 +75,9 @@ it.each([
   ],
   ['node.disk.set({ a: 1 }, 2); console.log(node.disk.get({ b: 1 }))', '2', ['key in line 1 is an object']],
   [
-    'node.disk.set("k", [/a/, Infinity]); console.log(node.disk.get("k"))',
-    '[{},null]',
-    ['has a RegExp at index 0', 'has Infinity at index 1'],
+    'node.disk.set("k", [/a/, Infinity, new Date(5)]); const [a, b, c] = node.disk.get("k"); console.log(a, b, +c)',
+    '{} Infinity 5',
+    ['has a RegExp at index 0'],
   ],
   ['node.disk.set("k", [new Date(0), NaN]); console.log(JSON.stringify([/a/, NaN]))', '[{},null]', []],
 ])('%s prints %s', (code, line, warnings) => {

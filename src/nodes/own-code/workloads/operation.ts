@@ -128,7 +128,7 @@ export interface Workload {
   fields: readonly string[];
   /** @param below a random whole number below its argument */
   ask: (number: number, below: (n: number) => number, ops: readonly Op[]) => Ask;
-  /** In place of `ask` in an extended run. The requests before that are fixed by stored runs. */
+  /** In place of `ask` in an extended run. */
   askFurther?: (number: number) => Ask;
   final: (number: number, ops: readonly Op[]) => Ask;
   /** The nodes that may get a request at this time; none in a pause. Without it, all nodes at any time. */
@@ -143,10 +143,7 @@ export interface Workload {
   asksTwice?: true;
   /** Called when an operation has ended. */
   judge: (op: Op, known: Known) => Finding | null;
-  /**
-   * Called when a round of last questions has ended. New rules of a released workload belong here: a failure is part
-   * of the trace hash, so a stored run must not fail earlier than it did.
-   */
+  /** Called when a round of last questions has ended. */
   review?: (history: History) => Finding | null;
 }
 

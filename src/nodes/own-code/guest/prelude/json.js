@@ -79,7 +79,7 @@ function firstNull(value, json) {
   return found;
 }
 
-/** Notes the changes that only the disk can avoid, with its tags. @param {unknown} value @param {string} json */
+/** Notes the changes to a message that the disk avoids with its tags. @param {unknown} value @param {string} json */
 function noteUntagged(value, json) {
   if (dateField) noteChange('a Date', dateField, 'turns it into a string', 'use date.getTime()');
   const lost = json.includes('null') && firstNull(value, json);
