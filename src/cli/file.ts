@@ -20,7 +20,7 @@ import type { Moment } from '../scenario/formats/links/moment';
 import { readShortMoment } from '../scenario/formats/links/read-moment-link';
 import { unpack } from '../scenario/formats/pack';
 import { isRecording, readRecording } from '../scenario/formats/recording';
-import { labRevision } from '../scenario/formats/revision';
+import { isRevisionOf } from '../scenario/formats/revision';
 import { isRunSlide, type Talk } from '../scenario/formats/talks/talk';
 import { CODE_LAB, type Program } from '../scenario/system/types';
 import { counted } from '../scenario/text/wording';
@@ -135,7 +135,7 @@ async function openExercise(path: string, moment: Moment, program: Program): Pro
   if (!exercise) throw new UsageError(`${path} was not opened: there is no exercise called ${id}.`);
   const made = programAsMade(exercise, program, moment.revision);
   const subject = ownSubject(path, scenarioOf(exercise, made), INVARIANTS);
-  return { ...subject, charts: [], recorded: { moment, known: moment.revision === labRevision(subject) } };
+  return { ...subject, charts: [], recorded: { moment, known: isRevisionOf(subject, moment.revision) } };
 }
 
 async function openRecording(path: string, moment: Moment): Promise<Subject> {

@@ -1,22 +1,17 @@
 /** Runs of an exercise as moments, for links and recordings. */
 import { changeBranch, createLog } from '../../run/shared/log';
 import type { Moment } from '../../scenario/formats/links/moment';
-import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
+import { ENGINE_REVISION, isRevisionOf, labRevision } from '../../scenario/formats/revision';
 import { CODE_LAB, type Program } from '../../scenario/system/types';
 import type { FittedProgram } from './fitting';
 import type { Exercise } from './list';
 import { INVARIANTS, scenarioOf } from './scenario';
 import type { RunTo } from './types';
 
-/** What the revisions of release 1 were computed with. */
-const RELEASE_1 = { engine: 3, guest: [1, '4dc2ff0d'] } as const;
-
 /** The program of a moment, for the scenario with which the moment was made. */
 export function programAsMade(exercise: Exercise, program: Program, revision: string): FittedProgram {
-  const fits = (one: FittedProgram): boolean => {
-    const lab = { scenario: scenarioOf(exercise, one), invariants: INVARIANTS };
-    return [labRevision(lab), labRevision(lab, RELEASE_1)].includes(revision);
-  };
+  const fits = (one: FittedProgram): boolean =>
+    isRevisionOf({ scenario: scenarioOf(exercise, one), invariants: INVARIANTS }, revision);
   const unfitted = { ...program, isUnfitted: true } as const;
   return !fits(program) && fits(unfitted) ? unfitted : program;
 }

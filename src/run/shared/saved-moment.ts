@@ -8,7 +8,7 @@ import { loadLesson } from '../../labs/lessons';
 import { labWith, labWithReleased } from '../../scenario/lab/fitted';
 import type { Moment } from '../../scenario/formats/links/moment';
 import type { OwnGuide } from '../../scenario/formats/guides/guide-file';
-import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
+import { ENGINE_REVISION, isRevisionOf } from '../../scenario/formats/revision';
 import type { Lab } from '../../scenario/lab/types';
 import { OWN_LAB, type Scenario } from '../../scenario/system/types';
 import { formatInput } from '../../scenario/text/words';
@@ -23,7 +23,7 @@ export async function labAtRevision(
   lab: Lab,
 ): Promise<Lab | null> {
   if (scenario) return id === OWN_LAB ? labForOwnSystem(scenario) : labWith(lab, scenario);
-  if (revision === labRevision(lab)) return lab;
+  if (isRevisionOf(lab, revision)) return lab;
   const [{ loadReleased }, { keepsLessonSteps, releasedLessonOf }, lesson] = await Promise.all([
     import('./released-lab'),
     import('../../scenario/lab/released-variants'),

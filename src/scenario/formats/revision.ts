@@ -42,6 +42,17 @@ export function labRevision(
   return digitsOf([parts, links, warmUpSec, invariants, ...zones, ...code, ...engine]);
 }
 
+const RELEASE_1 = { engine: 3, guest: [1, '4dc2ff0d'] } as const;
+
+/**
+ * Tells whether a run was made with this scenario. An exercise has no released revisions, since its scenario holds the
+ * user's code, so the digits that release 1 gave it count too.
+ */
+export function isRevisionOf(lab: Pick<Lab, 'scenario' | 'invariants'>, revision: string): boolean {
+  if (revision === labRevision(lab)) return true;
+  return lab.scenario.programs !== undefined && revision === labRevision(lab, RELEASE_1);
+}
+
 /**
  * Revision of a guide: eight hexadecimal digits that change with its runs, tasks and answers, on which the verdict on
  * a result depends. Its words are not included.
