@@ -3,7 +3,7 @@ import { isLong } from '../../../kernel/testing/effort';
 import { cohortsBetween } from '../../../kernel/metrics/request-cohorts';
 import { lab as raft } from '../../../labs/raft/lab';
 import { lab as replication } from '../../../labs/replication/lab';
-import { part, runSystem, systemOf, team } from '../../../labs/testing/own-system';
+import { part, runSystem, systemOf } from '../../../labs/testing/own-system';
 import { experimentOf, inputsOf, runFor, type RunParts } from '../../../labs/testing/runs';
 import type { Lab } from '../../../scenario/lab/types';
 import type { Scenario } from '../../../scenario/system/types';
