@@ -88,9 +88,9 @@ export const experiments: readonly Experiment[] = [
       'After four seconds the read model is dozens of events behind. It catches up and is correct. When it ' +
       'saves its position (checkpoint) before its balances, it skips events and stays wrong.',
     knobs: { 'store.pastEvents': 10, 'balances.applyTimeMs': 30 },
-    inputs: ['12.3s..16.3s crash balances'],
+    // The read model is slowed down first, so that the crash comes in the middle of a batch.
+    inputs: ['11.3s..12.3s slow balances 100', '12.3s..16.3s crash balances'],
     beside: { title: 'position first', knobs: { 'balances.savesPositionFirst': true } },
-    needsSeed: 'The crash must come after the position is saved, and before the balances are.',
     untilSec: 30,
     pace: 2,
     nodes: ['balances'],

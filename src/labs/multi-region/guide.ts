@@ -66,7 +66,7 @@ export const guide: Guide = {
     {
       atSec: 39,
       caption: 'No write is lost, and west has enough servers. Detection and TTL still take time.',
-      text: 'Trade-off: each write waited 80 ms for the other region, and most servers were idle.',
+      text: 'Trade-off: each write waited 81 ms for the other region, and most servers were idle.',
       shows: [
         { promise: 'primary-has-acknowledged-writes', held: true },
         { metric: 'west.overloaded', stat: 'count', atMost: 0 },

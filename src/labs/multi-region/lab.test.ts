@@ -115,7 +115,8 @@ describe('recovery point', BUSY, () => {
       const session = runFor(lab, 40, { knobs, inputs });
       const view = runViewOf(session);
       expect([view.count('lostWrites'), shown(session)?.lostWrites]).toEqual([lost.length, lost.length]);
-      expect(view.mean('east.waitsForReplicasMs', 0, 10)).toBeCloseTo(waitsFor === 'all' ? 80 : 0, 0);
+      // The round trip, and the flush at the standby.
+      expect(view.mean('east.waitsForReplicasMs', 0, 10)).toBeCloseTo(waitsFor === 'all' ? 80 + 1 : 0, 0);
       expect(shown(session)?.isBack).toBe(true);
       expect(view.count('writesAcknowledged', 33, 35)).toBeGreaterThan(10);
     },

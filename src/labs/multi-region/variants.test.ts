@@ -34,7 +34,7 @@ it('draws a synchronous write that waits a round trip, is blocked, and goes on a
     session.advance(sec * 1e6);
     return entriesOfEast(session, 'commit')[1].end;
   });
-  expect(waits).toEqual(['80 ms', expect.stringMatching(/^\d+ blocked$/), 'skipped']);
+  expect(waits).toEqual(['81 ms', expect.stringMatching(/^\d+ blocked$/), 'skipped']);
 });
 
 it('an active region says that only its writes depend on the primary', () => {
