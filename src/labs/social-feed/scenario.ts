@@ -86,7 +86,7 @@ const nodes: ScenarioNode[] = [
     params: {
       consumers: 'resizers',
       maxAttempts: 4,
-      backoffMs: 250,
+      backoffMs: 500,
       visibilityTimeoutMs: 3000,
       hidesDelivery: true,
     },

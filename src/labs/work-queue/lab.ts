@@ -80,7 +80,7 @@ export const lab: Lab = {
     { target: 'queue.visibilityTimeoutMs', range: [100, 60_000], section: 'Queue' },
     { target: 'queue.deadLetters', section: 'Queue' },
     { target: 'queue.maxAttempts', range: [1, 20], section: 'Queue' },
-    { target: 'queue.backoffMs', range: [0, 10_000], section: 'Queue' },
+    { target: 'queue.backoffMs', range: [0, 20_000], section: 'Queue' },
     { target: 'queue.order', section: 'Queue' },
     { target: 'queue.handsOutAhead', section: 'Queue' },
     { target: 'queue.everyoneGets', section: 'Queue' },

@@ -176,7 +176,7 @@ export const situations: readonly SituationTemplate[] = [
       // A retried job comes late, so the run spans several backoffs.
       toSec: Math.max(
         samplingSec(setting('producers.ratePerSec') / numbers.groups),
-        (10 * (setting('queue.backoffMs') + setting('consumers.serviceTimeMs'))) / 1000,
+        (5 * setting('queue.backoffMs') + 10 * setting('consumers.serviceTimeMs')) / 1000,
       ),
     }),
     figure: {

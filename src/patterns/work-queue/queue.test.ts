@@ -21,7 +21,7 @@ const rules: QueueRules = {
   atMostOnce: false,
   visibilityUs: 30 * S,
   maxAttempts: 3,
-  backoffUs: S,
+  backoffUs: 2 * S,
   ordered: false,
   handsOutAhead: false,
   everyone: null,

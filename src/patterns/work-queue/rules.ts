@@ -8,7 +8,7 @@ export type QueueRules = {
   readonly visibilityUs: number;
   /** Number of deliveries after which a message is dead: at least 1, or Infinity without a dead-letter queue. */
   readonly maxAttempts: number;
-  /** Unit of the wait after a refusal. After the n-th attempt the wait is 2ⁿ units. */
+  /** The wait after the refusal of the first attempt. It doubles with each further one. */
   readonly backoffUs: number;
   /** Messages of a group are delivered in order, one at a time. */
   readonly ordered: boolean;
@@ -21,10 +21,10 @@ export type QueueRules = {
   readonly everyone: readonly string[] | null;
 };
 
-/** Largest exponent of the backoff. With a unit of one second it gives about twelve days. */
-const MAX_EXPONENT = 20;
+/** Largest exponent of the backoff. With a first wait of two seconds it gives about twelve days. */
+const MAX_EXPONENT = 19;
 
 /** [WQ6] The wait after the refusal of the n-th attempt. */
-export function backoffUs({ backoffUs: unitUs }: Pick<QueueRules, 'backoffUs'>, attempts: number): number {
-  return unitUs * (1 << Math.min(attempts, MAX_EXPONENT));
+export function backoffUs({ backoffUs: firstUs }: Pick<QueueRules, 'backoffUs'>, attempts: number): number {
+  return firstUs * (1 << Math.min(attempts - 1, MAX_EXPONENT));
 }

@@ -26,7 +26,7 @@ function failing(p: number, maxAttempts: number): { dead: number; deliveries: nu
     atMostOnce: false,
     visibilityUs: 30_000_000,
     maxAttempts,
-    backoffUs: 1_000_000,
+    backoffUs: 2_000_000,
     ordered: false,
     handsOutAhead: false,
     everyone: null,

@@ -5,7 +5,7 @@ import type { LabFacts } from '../../testing/lab-facts';
 export const facts: LabFacts = {
   searchPhrases: ['rabbitmq', 'rabbit mq', 'SQS', 'dead letter queue', 'messages are processed twice'],
   storyNumbers: ({ base }) => [
-    `retried after ${2 * base.sec('queue.backoffMs')} s, then after ${4 * base.sec('queue.backoffMs')} s`,
+    `retried after ${base.sec('queue.backoffMs')} s, then after ${2 * base.sec('queue.backoffMs')} s`,
     `After ${base('queue.maxAttempts')} attempts`,
   ],
   otherStoryNumbers: '2 times, tenth, 2 times, 4 bugs, 0.1 s, 7, 0.8 s, 5.0 s, 0.7 s, 2 times, 2 times',

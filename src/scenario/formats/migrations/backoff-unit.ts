@@ -58,6 +58,8 @@ export function convertUnit(
   kind: string,
   params: Readonly<Record<string, unknown>>,
 ): Readonly<Record<string, unknown>> {
+  if (kind === 'queue' && typeof params.backoffMs === 'number')
+    return { ...params, backoffMs: 2 * params.backoffMs };
   const names = NAMES_BY_KIND.get(kind);
   if (!names) return params;
   const former = readBackoff(names, (param) => params[param]);
@@ -133,6 +135,18 @@ function convertSettingsOf(
   return { knobs, inputs };
 }
 
+/** Only a queue has `backoffMs`. Its backoff is always exponential, and has no cap. */
+function convertUnitsOfQueues({ knobs, inputs }: RunSettings): RunSettings {
+  const convert = (target: string, value: ParamValue): ParamValue =>
+    target.endsWith('.backoffMs') && typeof value === 'number' ? 2 * value : value;
+  return {
+    knobs: Object.fromEntries(
+      Object.entries(knobs).map(([target, value]) => [target, convert(target, value)]),
+    ),
+    inputs: inputs.map((input) => ({ ...input, args: input.args.map((arg) => convert(input.target, arg)) })),
+  };
+}
+
 /**
  * Converts the units that a run sets, so that it keeps its delays.
  * @param paramsOf the converted parameters with which a node or group starts
@@ -142,7 +156,7 @@ export function convertUnitsOfRun(
   paramsOf: (name: string) => Readonly<ParamValues>,
 ): RunSettings {
   const targets = [...Object.keys(run.knobs), ...run.inputs.map(({ target }) => target)];
-  let result = run;
+  let result = convertUnitsOfQueues(run);
   for (const names of [OF_POLICY, PLAIN]) {
     const setting = new RegExp(`^(.+)\\.(?:${names.backoff}|${names.base})$`);
     for (const name of new Set(targets.flatMap((target) => setting.exec(target)?.[1] ?? [])))

@@ -91,7 +91,7 @@ describe('a run of the last release', () => {
       }),
     );
     const changed = defaults
-      .filter(([, kind, param]) => !isRetired(kind, param) && !/^(retryB|b)aseMs$/.test(param))
+      .filter(([, kind, param]) => !isRetired(kind, param) && !/^(retryBase|base|backoff)Ms$/.test(param))
       .filter(([, kind, param, former]) => {
         const value = stated.get(kind)?.[param] ?? nodeKinds.get(kind)?.params[param].default;
         return String(value) !== former;
@@ -120,6 +120,14 @@ describe('a run of engine revision 3', () => {
     expect(currentBranch(run.log).inputs.map(({ action }) => action)).toEqual(['crash']);
     const other = { 'router.salted': true };
     expect(readRun({ lab: 'consistent-hashing', knobs: other }).knobs).toEqual(other);
+  });
+
+  it('keeps the delays of a queue', () => {
+    const queue = systemOf(1, 'queue', { backoffMs: 250 });
+    const run = readRun({ knobs: { 'n.backoffMs': 300 } }, ['1s set n.backoffMs 60000'], queue);
+    expect(paramsOf(run.scenario ?? expect.fail()).backoffMs).toBe(500);
+    expect(run.knobs).toEqual({ 'n.backoffMs': 600 });
+    expect(currentBranch(run.log).inputs[0].args).toEqual([120_000]);
   });
 
   it('is converted once', () => {
