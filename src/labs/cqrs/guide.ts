@@ -23,7 +23,7 @@ export const guide: Guide = {
     },
     {
       atSec: 18,
-      caption: '27 of 85 such reads missed the change.',
+      caption: '25 of 85 such reads missed the change.',
       text:
         'The read arrived before the event; the chart calls these reads “own”. The fix is read-your-writes: ' +
         'a read waits until the read model has that change.',
@@ -33,7 +33,7 @@ export const guide: Guide = {
         does: 'set users.ownReads waitForVersion',
       },
       shows: [
-        { metric: 'users.ownMissing', stat: 'count', fromSec: 10, atMost: 27, atLeast: 27 },
+        { metric: 'users.ownMissing', stat: 'count', fromSec: 10, atMost: 25, atLeast: 25 },
         { metric: 'users.ownReads', stat: 'count', fromSec: 10, atMost: 85, atLeast: 85 },
       ],
     },

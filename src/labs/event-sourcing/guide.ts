@@ -53,7 +53,7 @@ export const guide: Guide = {
       shows: [{ promise: 'never-overdrawn', held: true }],
     },
     {
-      atSec: 7.58,
+      atSec: 7.64,
       caption: 'An account has just fallen below zero. Each service missed the other’s events.',
       text:
         'The fix is optimistic concurrency control: each write names the last event that its service has seen, ' +
@@ -66,11 +66,11 @@ export const guide: Guide = {
     {
       run: { knobs: TWO_WRITERS },
       atSec: 20,
-      caption: 'The same run with that check: store rejected 98 writes, and nothing was overdrawn.',
+      caption: 'The same run with that check: store rejected 94 writes, and nothing was overdrawn.',
       text: 'Trade-off: after each rejection the service must read the new events and retry.',
       look: { nodes: ['store'] },
       shows: [
-        { metric: 'store.conflicts', stat: 'count', atMost: 98, atLeast: 98 },
+        { metric: 'store.conflicts', stat: 'count', atMost: 94, atLeast: 94 },
         { promise: 'never-overdrawn', held: true },
       ],
     },

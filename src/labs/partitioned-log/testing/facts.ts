@@ -13,7 +13,7 @@ export const facts: LabFacts = {
     'kafka consumers keep rebalancing',
   ],
   storyNumbers: ({ open }) => [`With a min ISR of ${open('brokers.minInSync')}`],
-  otherStoryNumbers: `thousands, 3 steps, 2 brokers, 10 times, 1 can, 2 times, 4 unsafe, 7, 10.3 s, 11.0 s,
+  otherStoryNumbers: `3 steps, 2 brokers, 10 times, 1 can, 2 times, 4 unsafe, 7, 10.3 s, 11.0 s,
     3.0 s, 4.8 s, 3 brokers, 4.1, 4.2`,
   essayNumbers: ({ figure }) => [
     `get ${figure('more-consumers')('producer.ratePerSec')} records`,

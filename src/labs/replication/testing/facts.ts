@@ -11,7 +11,7 @@ export const facts: LabFacts = {
   ],
   storyNumbers: ({ open }) => [`ships its log every ${open('dbs.shipEveryMs')} ms`],
   otherStoryNumbers: `2 questions, 2 databases, 0.5 the, 2 transfers, 3 parts, 3 deliberate, 7, 10.9 s,
-    12.1 s, 12.5 s, 30 ms, 6000 km, 15`,
+    11.9 s, 12.5 s, 30 ms, 6000 km, 15`,
   essayNumbers: ({ figure }) => [
     `takes ${figure('alone').roundTripMs('app', 'db1') / 2000} a second`,
     `for the next ${figure('failover').sec('witness.leaseMs')} seconds`,
