@@ -137,13 +137,16 @@ function convertSettingsOf(
 
 /** Only a queue has `backoffMs`. Its backoff is always exponential, and has no cap. */
 function convertUnitsOfQueues({ knobs, inputs }: RunSettings): RunSettings {
-  const convert = (target: string, value: ParamValue): ParamValue =>
-    target.endsWith('.backoffMs') && typeof value === 'number' ? 2 * value : value;
+  const isUnit = (target: string, value: ParamValue): value is number =>
+    target.endsWith('.backoffMs') && typeof value === 'number';
   return {
     knobs: Object.fromEntries(
-      Object.entries(knobs).map(([target, value]) => [target, convert(target, value)]),
+      Object.entries(knobs).map(([target, value]) => [target, isUnit(target, value) ? 2 * value : value]),
     ),
-    inputs: inputs.map((input) => ({ ...input, args: input.args.map((arg) => convert(input.target, arg)) })),
+    inputs: inputs.map((input) => {
+      const [value] = input.args;
+      return isUnit(input.target, value) ? { ...input, args: [2 * value] } : input;
+    }),
   };
 }
 
