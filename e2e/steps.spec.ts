@@ -101,9 +101,12 @@ test('on the stage a step takes the place of the caption, and the talk goes on',
   await expect(caption).toContainText('s1 has given its vote to s5');
 });
 
-test('the result of an older tour is not judged by the present one', async ({ page }) => {
+test('the result of an older tour is judged by that tour', async ({ page }) => {
   await page.goto('/#/raft/guide/tour/r/0y3n0n0y2n0y0n');
-  await expect(page.getByText('The answers in the link are for an older tour')).toBeVisible();
+  await expect(page.getByText('This is the tour as the student saw it.')).toBeVisible();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.goto('/#/paxos/guide/tour/r/0n.00000000');
+  await expect(page.getByText('for an unknown version of this tour')).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 

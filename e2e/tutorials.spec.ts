@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { target } from './fault-tools';
-import { FRAME_MS, REDO_PICTURES, saveAnimation, savePicture, savePng } from './pictures';
+import { FRAME_MS, REDO_PICTURES, saveAnimation, savePng } from './pictures';
 import {
   barriers,
   chart,

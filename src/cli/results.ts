@@ -4,14 +4,8 @@ import { challengeTables } from '../challenges/shared/class';
 import { exerciseTables } from '../exercises/shared/class';
 import type { Host } from '../library/host';
 import { UsageError } from '../library/usage-error';
-import {
-  CLASS_LIMITS,
-  collectResults,
-  gradeSubmissions,
-  TOO_LARGE,
-  describeUngraded,
-  type ResultSource,
-} from '../run/shared/class-results';
+import { gradeSubmissions, describeUngraded } from '../run/shared/class-grading';
+import { CLASS_LIMITS, collectResults, TOO_LARGE, type ResultSource } from '../run/shared/class-results';
 import { createSyncJudge } from '../run/grading/sync-judge';
 import { A_BACKUP, isBackup } from '../scenario/formats/backup-mark';
 import type { KnobValues } from '../scenario/model/build';

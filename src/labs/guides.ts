@@ -1,5 +1,6 @@
 /** The guides of all labs, found by their files. Each is loaded when it is opened. */
 import type { Guide } from '../scenario/formats/guides/guide';
+import type { OwnGuide } from '../scenario/formats/guides/guide-file';
 import type { Talk } from '../scenario/formats/talks/talk';
 
 const files = import.meta.glob<Guide>(['./*/guide.ts', './*/talk.ts', './outages/*/guide.ts'], {
@@ -25,6 +26,13 @@ export function guideIds(labId: string): string[] {
 export function loadGuide(labId: string, id: string): Promise<Guide> | null {
   return guideIds(labId).includes(id) ? files[pathOf(labId, id)]() : null;
 }
+
+/** By `<lab>/<guide>/<mark>`: the guides as they were released. The release step of `released.test.ts` adds to them. */
+type ReleasedGuides = Readonly<Record<string, Omit<OwnGuide, 'lab' | 'scenario'>>>;
+
+export const loadReleasedGuides = import.meta.glob<ReleasedGuides>('./released-guides.json', {
+  import: 'default',
+})['./released-guides.json'];
 
 const talks = import.meta.glob<Talk>(['./talks/*.ts', '!**/*.test.ts'], { import: 'talk' });
 

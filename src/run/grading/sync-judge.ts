@@ -2,7 +2,7 @@
 import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Guide } from '../../scenario/formats/guides/guide';
 import type { GuideLab } from '../../scenario/formats/guides/guide-goal';
-import type { Judge } from '../shared/class-results';
+import type { Judge } from '../shared/class-grading';
 import { GoalJudge } from './goal';
 import { runToCompletion, findCorrectAnswers } from './run-guide';
 

@@ -6,7 +6,8 @@ import { markOf, resultCode, type Work } from '../../scenario/formats/results/gu
 import { pack } from '../../scenario/formats/pack';
 import { builtIn, loadParts } from '../../scenario/model/parts';
 import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
-import { collectResults, gradeSubmissions, type ResultSource } from './class-results';
+import { gradeSubmissions } from './class-grading';
+import { collectResults, type ResultSource } from './class-results';
 import { createSyncJudge } from '../grading/sync-judge';
 
 const own: OwnGuide = {

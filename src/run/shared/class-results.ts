@@ -1,18 +1,16 @@
 /**
- * Collects students' results from pasted texts and files, groups them by guide, and grades them. A result is a link
+ * Collects students' results from pasted texts and files, and groups them by guide. A result is a link
  * that encodes the student's answers. Anything that looks like a result is either parsed or reported as unreadable.
- * This file runs no simulation itself: the host supplies a `Judge`.
  */
 import { FIRST_REVISIONS } from '../../labs/first-revisions';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
-import type { KnobValues } from '../../scenario/model/build';
-import type { ClassResults, Handed, Marked } from '../../scenario/formats/results/class-table';
+import type { Handed } from '../../scenario/formats/results/class-table';
 import { isChallenge, readFile } from '../../scenario/formats/file';
 import type { Guide } from '../../scenario/formats/guides/guide';
 import { checkGuide, type OwnGuide } from '../../scenario/formats/guides/guide-file';
-import type { GuideLab, Judged, Rights } from '../../scenario/formats/guides/guide-goal';
+import type { GuideLab } from '../../scenario/formats/guides/guide-goal';
 import {
   markOf,
   migrateResult,
@@ -26,6 +24,7 @@ import { findLinks, type FoundLink, type Packed } from '../../scenario/formats/r
 import { readText } from '../../patterns/reading/text';
 import { CODE_LAB, OUTAGE_LAB } from '../../scenario/system/types';
 import { counted } from '../../scenario/text/wording';
+import { loadReleasedGuide } from './released-guide';
 import { isOfOtherEngine, labNamedIn, labAtRevision, OTHER_VERSION } from './saved-moment';
 
 export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };
@@ -229,7 +228,15 @@ function isBareGuide({ known, result, answers }: LocatedLink): boolean {
   return known?.ok === true && result === null && answers === null;
 }
 
-const OLDER_VERSION = 'the answers are for an older version of this lab’s guide, so they were not judged.';
+/** The version of a guide that has a mark: today's, or for a lab's guide a released one. */
+async function guideWithMark(known: ResolvedGuide, mark: string): Promise<ResolvedGuide | null> {
+  if (mark === known.mark) return known;
+  const guide = 'id' in known.guide && (await loadReleasedGuide(known.labId, known.guide.id, mark));
+  return guide ? { ...known, guide, mark } : null;
+}
+
+const UNKNOWN_VERSION =
+  'the answers are for an unknown version of this lab’s guide, so they were not judged.';
 const ANSWERS_MISMATCH = 'the answers are cut off, or do not fit their guide.';
 
 /** Groups results by guide, and detects duplicates. */
@@ -255,15 +262,17 @@ class SubmissionGrouper {
       return link.isQuoted
         ? null
         : 'the link to the guide itself, without answers. If a student has sent it, ask for the link under “Your result”.';
-    const { labId, guide, mark } = known.value;
+    const { labId, guide } = known.value;
     const [, code, revision] = /^([\dyn]*)(?:\.(.*))?/.exec(answers) as (string | undefined)[];
-    if ('id' in guide && (revision ?? FIRST_REVISIONS[`${labId}/${guide.id}`]) !== mark) return OLDER_VERSION;
+    const mark = 'id' in guide ? (revision ?? FIRST_REVISIONS[`${labId}/${guide.id}`]) : known.value.mark;
+    const answered = await guideWithMark(known.value, mark);
+    if (!answered) return UNKNOWN_VERSION;
     // Text that follows the link may look like more answers, so cut the code to the guide's length.
-    const answerCode = (code ?? '').slice(0, 2 * guide.stops.length);
+    const answerCode = (code ?? '').slice(0, 2 * answered.guide.stops.length);
     const path = 'id' in guide ? `${answerCode}.${mark}` : answerCode;
     return this.addSubmission(
       link,
-      known.value,
+      answered,
       { name: '', atSec: null, answers: answerCode, tries: {} },
       path,
     );
@@ -285,8 +294,10 @@ class SubmissionGrouper {
         migrateResult(read.value, guide.guide),
         `${version}.${packed}.e`,
       );
+    const released = known?.ok && (await guideWithMark(known.value, read.value.mark));
+    if (released) return this.addSubmission(link, released, read.value, `${version}.${packed}.e`);
     const who = `the result of “${read.value.name}”`;
-    if (known?.ok && 'id' in known.value.guide) return `${who}: ${OLDER_VERSION}`;
+    if (known?.ok && 'id' in known.value.guide) return `${who}: ${UNKNOWN_VERSION}`;
     return `${who} has no whole guide in its link. Add the file of its guide, or the link to it.`;
   }
 
@@ -337,43 +348,4 @@ class SubmissionGrouper {
     this.all.piles.push(submissions);
     return submissions;
   }
-}
-
-/** Runs the simulations for one guide: `rights` finds the correct answers, and `tryGoal` grades one attempt. */
-export interface Judge {
-  rights: () => Promise<Rights>;
-  tryGoal: (index: number, knobs: KnobValues) => Promise<Judged>;
-}
-
-/**
- * Grades the results of a guide by simulating the students' attempts. Identical attempts are simulated once.
- * @param onProgress called with the fraction that is done
- * @throws Error when the guide cannot be run
- */
-export async function gradeSubmissions(
-  { guide, handed, copies }: GuideSubmissions,
-  judge: Judge,
-  onProgress: (share: number) => void = () => undefined,
-): Promise<ClassResults> {
-  const correctAnswers = await judge.rights();
-  const graded = handed.map((one): Marked & { judged: Record<number, Judged> } => ({ ...one, judged: {} }));
-  const goals = guide.stops.flatMap(({ goal }, index) => (goal ? [index] : []));
-  for (const [k, index] of goals.entries()) {
-    const gradeByKnobs = new Map<string, Judged>();
-    for (const [i, { work, judged }] of graded.entries()) {
-      if (!(index in work.tries)) continue;
-      const key = JSON.stringify(work.tries[index]);
-      judged[index] = gradeByKnobs.get(key) ?? (await judge.tryGoal(index, work.tries[index]));
-      gradeByKnobs.set(key, judged[index]);
-      onProgress((k + (i + 1) / graded.length) / goals.length);
-    }
-  }
-  return { guide, rights: correctAnswers, marked: graded, copies };
-}
-
-/** The error message for a guide that could not be run. It lists the results left ungraded. */
-export function describeUngraded({ guide, handed }: GuideSubmissions, error: unknown): string {
-  const names = handed.map(({ name, place }) => name || place).join('; ');
-  const why = error instanceof Error ? error.message : String(error);
-  return oneLine(`“${guide.title}” cannot be run, so these results were not judged: ${names}. ${why}`);
 }

@@ -3,7 +3,13 @@ import { FIRST_REVISIONS } from '../../../labs/first-revisions';
 import { loadGuide } from '../../../labs/guides';
 import type { Checked } from '../../../patterns/reading/checked';
 import { currentBranch } from '../../../run/shared/log';
-import { describeOtherVersion, isOfOtherEngine, labAtRevision } from '../../../run/shared/saved-moment';
+import {
+  describeOtherVersion,
+  isOfOtherEngine,
+  labAtRevision,
+  OTHER_VERSION,
+} from '../../../run/shared/saved-moment';
+import { loadReleasedGuide } from '../../../run/shared/released-guide';
 import { isOutage, type Guide } from '../../../scenario/formats/guides/guide';
 import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
 import type { Judged } from '../../../scenario/formats/guides/guide-goal';
@@ -127,24 +133,39 @@ export async function openGuidePath(path: string): Promise<void> {
     guide.id === 'own' ? guideFingerprint(guide) : null,
     `${lab}/${guide.id}`,
   );
-  const read = stored.ok
-    ? { ...stored, value: migrateResult(stored.value, ownGuides.get(guide) ?? guide) }
-    : stored;
-  const submittedWork = read.ok
-    ? readWork(guide, read.value.answers, read.value.tries, read.value.acts)
-    : null;
-  if (!read.ok) notify(`The result in the link was not opened: ${read.problem}`, 'bad');
-  else if (read.value.mark !== guideFingerprint(guide) && kind === 'guide')
+  if (!stored.ok) {
+    notify(`The result in the link was not opened: ${stored.problem}`, 'bad');
+    return;
+  }
+  const result = migrateResult(stored.value, ownGuides.get(guide) ?? guide);
+  const answered =
+    result.mark === guideFingerprint(guide)
+      ? guide
+      : kind === 'guide' && (await openReleased(guide, result.mark));
+  const submittedWork = answered && readWork(answered, result.answers, result.tries, result.acts);
+  if (!answered && kind === 'guide')
     notify(
-      `The answers in the link are for an older ${guide.id}, so they were not judged. This is the present one.`,
+      `The answers in the link are for an unknown version of this ${guide.id}, so they were not judged.`,
       'warn',
     );
-  else if (!submittedWork || read.value.mark !== guideFingerprint(guide))
+  else if (!submittedWork)
     notify('The answers in the link do not fit this guide, so it opens at its first slide.', 'bad');
   else {
-    await goToSlide(guide.stops.length - 1);
-    if (await applyWork(guide, submittedWork)) useGuide.setState({ sender: read.value, showsResult: true });
+    await goToSlide(answered.stops.length - 1);
+    if (await applyWork(answered, submittedWork)) useGuide.setState({ sender: result, showsResult: true });
   }
+}
+
+/** Replaces the lab's guide with its released version that has this mark. @returns null when there is none */
+async function openReleased({ id }: Guide, mark: string): Promise<Guide | null> {
+  const { home } = useShare.getState();
+  const released = home && (await loadReleasedGuide(home.id, id, mark));
+  const lab = released && (await labAtRevision(released, home.lab));
+  if (!lab || useShare.getState().home !== home) return null;
+  const guide = { id, title: released.title, stops: released.stops };
+  await beginGuide(guide, 'look', lab);
+  notify(`This is the ${id} as the student saw it. ${OTHER_VERSION}`, 'warn');
+  return guide;
 }
 
 /**
@@ -194,7 +215,7 @@ type OpenMode = 'begin' | 'goOn' | 'look';
 
 async function beginGuide(guide: Guide, mode: OpenMode, lab?: Lab): Promise<void> {
   const fingerprint = guideFingerprint(guide);
-  const saved = mode === 'goOn' ? progressToResume(guide, fingerprint) : null;
+  const saved = mode === 'goOn' ? progressToResume(guide, fingerprint, ownGuides.get(guide)) : null;
   await startGuide(guide, saved?.index ?? 0, lab);
   if (saved && (await applyWork(guide, saved.work)) && !saved.isReload)
     notify('You go on where you were, with your answers.', 'calm', {

@@ -5,6 +5,8 @@
 import type { Guide } from '../../../scenario/formats/guides/guide';
 import {
   checkResult,
+  markOf,
+  migrateResult,
   readWork,
   workCode,
   writeResult,
@@ -18,6 +20,7 @@ import {
   saveFields,
   type StorageFormat,
 } from '../../state/storage/storage';
+import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
 import { useGuide } from '../../state/guide';
 
 const STORAGE_KEY = 'faultline.guides';
@@ -43,12 +46,19 @@ function isNormalDisplayMode(): boolean {
   return displayModeOf(location.hash).length === 0;
 }
 
-function loadGuideProgress(guide: Guide, fingerprint: string): { index: number; work: Work } | null {
-  const { stop: slideIndex, result } = fieldsOf(
-    loadStored().walks.find((entry) => fieldsOf(entry).mark === fingerprint),
-  );
+/** @param own a user-made guide, whose progress may be of an older engine revision */
+function loadGuideProgress(
+  guide: Guide,
+  fingerprint: string,
+  own?: OwnGuide,
+): { index: number; work: Work } | null {
+  const marks: unknown[] = [fingerprint, ...(own?.stored ? [markOf(own.stored)] : [])];
+  const { walks } = loadStored();
+  const [stored] = marks.flatMap((mark) => walks.filter((entry) => fieldsOf(entry).mark === mark));
+  const { stop: slideIndex, result } = fieldsOf(stored);
   const read = checkResult(result);
-  const work = read.ok ? readWork(guide, read.value.answers, read.value.tries, read.value.acts) : null;
+  const current = read.ok && migrateResult(read.value, own ?? guide);
+  const work = current ? readWork(guide, current.answers, current.tries, current.acts) : null;
   return work && Number.isInteger(slideIndex) ? { index: Number(slideIndex), work } : null;
 }
 
@@ -56,8 +66,9 @@ function loadGuideProgress(guide: Guide, fingerprint: string): { index: number; 
 export function progressToResume(
   guide: Guide,
   fingerprint: string,
+  own?: OwnGuide,
 ): { index: number; work: Work; isReload: boolean } | null {
-  const entry = loadGuideProgress(guide, fingerprint);
+  const entry = loadGuideProgress(guide, fingerprint, own);
   if (!entry || !isNormalDisplayMode()) return null;
   const { work } = entry;
   const isReload = fieldsOf(history.state).guide === fingerprint;

@@ -1,12 +1,11 @@
 /** Parses the results that students have submitted, and grades them in a separate worker pool. */
 import { useEffect, useState } from 'react';
 import { challengeTables } from '../../../challenges/shared/class';
+import { gradeSubmissions, describeUngraded } from '../../../run/shared/class-grading';
 import {
   CLASS_LIMITS,
   collectResults,
-  gradeSubmissions,
   TOO_LARGE,
-  describeUngraded,
   type ResultSource,
 } from '../../../run/shared/class-results';
 import { tableOf, type ClassTable } from '../../../scenario/formats/results/class-table';

@@ -8,7 +8,6 @@ import type { Lab } from '../../../scenario/lab/types';
 import { OWN_LAB } from '../../../scenario/system/types';
 import type { MenuGroup } from '../../../ui/menu';
 import { realismOf } from '../../features/help/how-real';
-import { loadTextIndex } from '../../features/search/load-index';
 import { installFakeBrowser, openPage } from '../../state/run/testing/page';
 import { defaultViews, otherViews, TOPOLOGY } from '../../state/view-choice';
 import type { OpenViews } from '../../views/use-shown-views';
