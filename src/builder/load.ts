@@ -112,7 +112,7 @@ function passedOn(walk: Walk, card: DrawnCard, isWrite: boolean): OperationCall[
     const shareOf = (to: string): number => {
       const { count = 1, front } = cardOf(scenario, to) ?? {};
       if (kind === 'queue') return 1 / takers.length;
-      return front?.params?.sharesTopics === true ? 1 : count;
+      return front && valuesOf(kinds, front).sharesTopics === true ? 1 : count;
     };
     return takers.map(({ to }) => ({ to, operation: 'write', waits: false, share: shareOf(to) }));
   }
@@ -202,7 +202,7 @@ function visitOf(walk: Walk, card: DrawnCard, writes: boolean, operation: string
 
 function feedOf(walk: Walk, from: DrawnCard, to: DrawnCard, perSec: number): Feed {
   const { partitions = 0 }: Partial<ParamValues> = valuesOf(walk.kinds, from.front);
-  const dealt = to.front.params?.sharesTopics === true ? Number(partitions) : 0;
+  const dealt = valuesOf(walk.kinds, to.front).sharesTopics === true ? Number(partitions) : 0;
   const busiestPerSec = perSec * busiestMemberShare(walk.clients, dealt, Math.max(1, to.count));
   return { from, perSec, busiestPerSec, tripMs: tripMs(walk, from, to) };
 }

@@ -8,9 +8,9 @@ import { PALETTE } from '../scenario/cards/palette';
 import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { readScenario } from '../scenario/written/read';
-import { valuesOf } from './kinds';
+import { specOf, valuesOf } from './kinds';
 import { setZones } from './members';
-import { draw, made } from './testing/draw';
+import { chart, draw, made } from './testing/draw';
 
 /** The parameters that say how large and how fast a component is, and what load its clients send. */
 const SIZES = [
@@ -161,4 +161,16 @@ describe('a drawn and a written system give the same run, also when a node crash
 it('the palette sets only sizes, and that its rate limiter has no store', () => {
   const others = PALETTE.flatMap(({ params }) => Object.keys(params)).filter((name) => !SIZES.includes(name));
   expect(others).toEqual(['scope']);
+});
+
+it('an import sets only sizes and references', () => {
+  const { nodes } = chart(`cdn[CDN] --> lb[Load balancer] --> api[API x3]; api --> redis[(Redis)];
+    api --> db[(Postgres cluster)]; api --> kafka[Kafka] --> workers[Worker x2] --> store[(Cassandra x3)]`).scenario;
+  const others = nodes.flatMap((one) =>
+    Object.keys(one.params ?? {}).filter(
+      (name) => !SIZES.includes(name) && specOf(builtIn, one).params[name].type !== 'ref',
+    ),
+  );
+  expect(nodes.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['cache', 'broker', 'quorum-node']));
+  expect([others, nodes.filter(({ callSettings }) => callSettings)]).toEqual([[], []]);
 });

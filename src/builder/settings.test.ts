@@ -7,8 +7,8 @@ import { loadsOf } from './load';
 import { draw, made } from './testing/draw';
 
 describe('workers that share a topic', () => {
-  const each = draw('clients topic worker*3 push*2 clients>news news>worker news>push');
-  const shared = made(setParam(kinds, each, 'worker', 'sharesTopics', true));
+  const drawn = draw('clients topic worker*3 push*2 clients>news news>worker news>push');
+  const shared = made(setParam(kinds, drawn, 'push', 'sharesTopics', false));
   const done = (run: ReturnType<typeof runSystem>, ids: string[]): number[] =>
     ids.map((id) => run.count(`${id}.requests.completed`));
 

@@ -134,7 +134,7 @@ The rows suit about 60 req/s. Set the real rates, times, pools, queues and key c
 
 - \`workers\` is threads, processes or connections. \`serviceTimeMs\` is only own work, but a worker is also held during its calls. For Node.js or Go, set 100 workers or more, and \`cores\`.
 - Set the real timeouts. A crashed callee holds a worker for \`downstreamTimeoutMs\` (${paletteValue(kinds, 'service', 'downstreamTimeoutMs')}).
-- Set a topic's \`window\` (${paletteValue(kinds, 'topic', 'window')}) above its consumers' \`workers\`. Each instance gets every message, unless it has \`"sharesTopics":true\`.
+- Set a topic's \`window\` (${paletteValue(kinds, 'topic', 'window')}) above its consumers' \`workers\`. A group shares the messages. With \`"sharesTopics":false\`, each instance gets all.
 - For synchronous replicas, set \`"waitsFor":"some"\`. A primary serves no reads by default.
 - \`limiterLimit\` counts per instance and ${paletteValue(kinds, 'limiter', 'limitPer')}.
 

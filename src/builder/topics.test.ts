@@ -20,7 +20,6 @@ function pipeline(members: number, values: Parameters<typeof tuned>[1]): Scenari
     'clients.keySkew': 0,
     'api.workers': 200,
     'api.serviceTimeMs': 1,
-    'worker.sharesTopics': true,
     ...values,
   });
 }

@@ -26,7 +26,9 @@ describe('work that is done twice', { timeout: 120_000 }, () => {
   };
 
   it('counts once, and loses: a topic gives each order to both workers', async () => {
-    const { holds, once, twice } = await figuresOf({ orders: { part: 'topic' } });
+    const params = { ...mails.reference?.mailer.params, sharesTopics: false };
+    const mailer = { part: 'worker', count: 2, params };
+    const { holds, once, twice } = await figuresOf({ orders: { part: 'topic' }, mailer });
     expect(holds).toBe(false);
     expect(once).toBeLessThanOrEqual(100);
     expect(twice).toBeGreaterThan(80);

@@ -146,11 +146,5 @@ export function drawCards(
   }
   if (routed.length > 0) scenario = byFlow(scenario, drawnLinks(kinds, scenario));
   scenario = checked(kinds, scenario, kept, names);
-  // The instances of one service share the messages of a topic.
-  for (const { from, to } of kept.filter(
-    (link) => link.from.part === 'topic' && !link.to.card && isKept(link),
-  ))
-    if (!from.card)
-      scenario = or(setParam(kinds, scenario, names.get(to) ?? '', 'sharesTopics', true), scenario);
   return { ok: true, value: { scenario, names } };
 }

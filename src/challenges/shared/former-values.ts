@@ -6,6 +6,7 @@ import type { ScenarioNode } from '../../scenario/system/types';
 /** What the palette set, or else the default of the kind. A key is a parameter, or `kind.parameter`. */
 const FORMER_VALUES: Readonly<Partial<Record<string, readonly ParamValue[]>>> = {
   limitFields: ['draft06'],
+  'service.sharesTopics': [false],
   'traffic-source.timeoutMs': [10_000],
   'autoscaler.rule': ['utilisation'],
   'replica.shipEveryMs': [200],

@@ -37,7 +37,7 @@ For each component, including consumers, compute *instances × workers ÷ (time 
 - A primary takes all writes, and by default no reads. The shard with the hottest keys saturates first.
 - A replica applies one write at a time, in \`applyTimeMs\`, and must catch up before it takes over. A key-value store can write at a rate of *count ÷ (${shown('key-value', 'replicas')} × \`writeTimeMs\`)*.
 - Each instance of a rate limiter allows \`limiterLimit\` requests a second, counted by ${shown('limiter', 'limitPer')}. A source stands for ${shown('clients', 'clients')} clients.
-- A topic sends each instance ${shown('topic', 'window')} messages at a time, and each is held for its processing time plus ${innerMs} ms. With \`sharesTopics\` and \`partitions\`, one instance reads each partition, and the busiest sets the capacity.
+- A topic sends each instance ${shown('topic', 'window')} messages at a time, and each is held for its processing time plus ${innerMs} ms. With \`partitions\`, one instance reads each partition, and the busiest sets the capacity.
 
 ## Estimate a cache's hit ratio
 
@@ -57,7 +57,7 @@ A killed instance refuses calls at once. A crashed one holds its callers until t
 - A cache, queue or topic with \`standby\` and a count of 2 fails over in ${shown('cache', 'failoverMs')}.
 - Without its store, a cache keeps its hits. A CDN loses each key whose write fails.
 - A zone takes down all its instances at once, so the rest must carry the load. A key-value store survives the loss of one zone in three.
-- Other consumers take a dead one's messages if they have room. Without \`sharesTopics\`, a topic keeps them, and that backlog keeps growing. A queue that reaches its ${shown('queue', 'capacity')} fails the writes that send to it.
+- Other consumers take a dead one's messages if they have room. With \`sharesTopics\` off, a topic keeps them, and that backlog keeps growing. A queue that reaches its ${shown('queue', 'capacity')} fails the writes that send to it.
 - A failed optional call loses a write only if it leads to a store, queue or topic.
 
 A call that times out and then succeeds within the latency limit causes no incident. [How the report is computed](../internals/report-method.md) explains how incidents are ranked. Lost writes and backlogs add at most 50 points to a failure's share there.`.split(

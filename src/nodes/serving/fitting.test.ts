@@ -97,7 +97,7 @@ describe('a group', () => {
     [true, 1, 1],
   ])('of two balancers loses one while clients try others: %s', (triesOthers, least, most) => {
     const parts = {
-      clients: clients('lb', { triesOthers }),
+      clients: clients('lb', { triesOthers, skipsDead: triesOthers }),
       lb: ['balancer', { servers: 'api' }, 2],
       api: service(),
     } satisfies Record<string, Part>;

@@ -49,7 +49,8 @@ const scenario: Scenario = {
       id: 'planner',
       kind: 'shard-planner',
       at: [0, 0],
-      params: { shards: 'shards', keys: 2 * ROWS_MOVED, batchRows: 500 },
+      // The benchmark times the move of a range.
+      params: { shards: 'shards', scheme: 'range', keys: 2 * ROWS_MOVED, batchRows: 500 },
     },
     ...shards,
   ],

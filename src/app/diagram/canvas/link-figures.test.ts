@@ -42,13 +42,13 @@ const PAPER: [parts: string, links: (r: number, w: number) => Record<string, num
   ],
   [
     'clients service topic worker*2 push shard',
-    // Each server gets every message of a topic.
+    // Each group gets every message of a topic.
     (r, w) => ({
       'clients>api': r + w,
       'api>news': w,
-      'news>worker': 2 * w,
+      'news>worker': w,
       'news>push': w,
-      'worker>db': 2 * w,
+      'worker>db': w,
     }),
   ],
   [

@@ -55,8 +55,8 @@ export const dependencyParams = {
   }),
   sharesTopics: onOff({
     title: 'Consumer group',
-    help: 'Each message of a topic goes to one instance of this group, and not to all: a consumer group.',
-    default: false,
+    help: 'Each message of a topic goes to one instance of this group. Off: each instance gets every message.',
+    default: true,
     restarts: true,
   }),
   downstreamRatio: real({

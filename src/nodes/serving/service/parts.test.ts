@@ -109,9 +109,12 @@ describe.each(['queue', 'broker'])('a worker at a %s', (kind) => {
     expect(new Set(values).size).toBe(count('feed.requests.completed'));
   });
 
-  it(`shares the messages of a queue with its group, and gets all of a topic`, () => {
-    const run = runSketch({ ...parts, worker: ['service', parts.worker[1], 2] }, 20, [STOP]);
-    expect(run.count('db.writes')).toBe((kind === 'queue' ? 1 : 2) * run.count('feed.requests.completed'));
+  it.each([true, false])('shares the messages with its group, of a topic if told so: %s', (sharesTopics) => {
+    const run = runSketch({ ...parts, worker: ['service', { ...parts.worker[1], sharesTopics }, 2] }, 20, [
+      STOP,
+    ]);
+    const copies = kind === 'queue' || sharesTopics ? 1 : 2;
+    expect(run.count('db.writes')).toBe(copies * run.count('feed.requests.completed'));
     expect(run.count('worker2.requests.completed')).toBeGreaterThan(0);
   });
 });

@@ -83,7 +83,6 @@ const consumers = (count: number, partitions: number): Scenario =>
     'clients.writeRatio': 1,
     'clients.keySkew': 0,
     'news.partitions': partitions,
-    'worker.sharesTopics': true,
     'worker.workers': 1,
     'worker.serviceTimeMs': 40,
   });

@@ -140,7 +140,7 @@ it('gives idle consumers partitions first, and adds none that would have no part
       'news.partitions': 1,
     });
   const overloaded = { isLost: false, needs: 2 };
-  const group = made(setParam(kinds, topic('worker*4'), 'worker', 'sharesTopics', true));
+  const group = topic('worker*4');
   expect(candidates(group, 'worker', overloaded)[0].says).toBe('Give news 4 partitions, not 1');
   const single = made(setParam(kinds, topic('worker'), 'worker', 'sharesTopics', false));
   for (const before of [group, single])

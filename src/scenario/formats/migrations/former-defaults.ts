@@ -33,7 +33,7 @@ export const DEFAULTS_OF_ENGINE_3: ReadonlyMap<string, Readonly<ParamValues>> = 
     'replica-router': { dropsCancelled: false, skipsDead: false },
     'saga-broker': { failureEvents: false },
     'saga-participant': { broker: '' },
-    service: { cacheTimeoutMs: 0, skipsDead: false },
+    service: { cacheTimeoutMs: 0, sharesTopics: false, skipsDead: false },
     'session-clients': { mirrors: true },
     shard: { dropsCancelled: false },
     'shard-planner': { lookupTimeMs: 0, scheme: 'range' },
