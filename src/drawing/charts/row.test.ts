@@ -202,7 +202,10 @@ it.skipIf(process.env.FAULTLINE_LABS)('has compared signals of the narration wit
 describe('the narration and the lesson chart after a fault', () => {
   async function after(id: string, ...faults: string[]) {
     const [lab, lesson] = [(await loadLab(id)) ?? expect.fail(id), await loadLesson(id)];
-    const session = sessionOf(lab, { inputs: faults.map((fault) => `5s ${fault}`), knobs: lesson?.opening });
+    const session = sessionOf(lab, {
+      inputs: faults.map((fault) => (/^\d/.test(fault) ? fault : `5s ${fault}`)),
+      knobs: lesson?.opening,
+    });
     session.advance(10_500_000);
     const { row, scope } = rowAt(session, lab, subjectOf(lab, lesson, null));
     expectQuotedFromCharts(row, session, scope);
@@ -263,7 +266,12 @@ describe('the narration and the lesson chart after a fault', () => {
   });
 
   it('show the requests in flight where those pile up and none fails', async () => {
-    const { row, lesson } = await after('load-balancing', 'crash s1');
+    const { row, lesson } = await after(
+      'load-balancing',
+      '0s set clients.timeoutMs 0',
+      '0s set lb.serverTimeoutMs 0',
+      'crash s1',
+    );
     expect(lesson.title).toBe('Requests in flight');
     expect(lesson.readings[0].value).toBe(row.signals.now.inFlight);
   });

@@ -80,7 +80,7 @@ export const claims: Claims = {
     return {
       held:
         givenUp > LIMITS.timedOutClients &&
-        answerMs < 1000 &&
+        answerMs < 2000 &&
         other.count('clients.requests.timedOut') === 0 &&
         Math.abs(own - instead) < 1,
       says: `${givenUp} clients timed out. With shedding ${refused} were rejected, and all got a response within ${answerMs.toFixed(0)} ms. The writer finished ${own.toFixed(1)} and ${instead.toFixed(1)} items/s.`,

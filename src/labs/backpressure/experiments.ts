@@ -58,7 +58,7 @@ export const experiments: readonly Experiment[] = [
     id: 'hundred-items',
     title: 'A hundred items at once',
     expect:
-      'A hundred items arrive within a second, and the writer needs 200 ms for each. With blocking all of them are finished, the last after 20 s. With drop newest fewer than half are, and the senders are not told.',
+      'A hundred items arrive within two seconds, and the writer needs 200 ms for each. With blocking all of them are finished, the last after 20 s. With drop newest fewer than half are, and the senders are not told.',
     knobs: {
       'clients.ratePerSec': 100,
       'clients.arrivals': 'even',

@@ -60,7 +60,10 @@ describe.each([1, 2, 3])('the ways to scale with seed %i', (seed) => {
     const late = { fromSec: 10, toSec: 20 };
     expect(measure('vertical', [SPIKE], late)).toBeGreaterThan(0);
     expect(measure('vertical', [SPIKE, '0s set big.speed 8'], late)).toBe(0);
-    expect(measure('autoscaling', [SPIKE])).toBeGreaterThan(0);
+    const latency = { metric: 'clients.timeMs', stat: 'mean' };
+    expect(measure('autoscaling', [SPIKE], { ...latency, toSec: 6 })).toBeGreaterThan(
+      1.2 * measure('autoscaling', [SPIKE], { ...latency, ...late }),
+    );
     expect(measure('autoscaling', [SPIKE], late)).toBeLessThan(
       measure('horizontal-stateless', [SPIKE], late) / 2,
     );

@@ -36,7 +36,13 @@ export const lab: Lab = {
     seed: 2932,
     pace: 1,
     nodes: [
-      { id: 'users', kind: 'traffic-source', at: [0, 160], params: { to: 'callers', ratePerSec: 30 } },
+      {
+        id: 'users',
+        kind: 'traffic-source',
+        at: [0, 160],
+        // The two callers are alternatives that are compared, so neither hides the failures of the other.
+        params: { to: 'callers', ratePerSec: 30, triesOthers: false, skipsDead: false },
+      },
       { id: 'registry', kind: 'registry', at: [300, 160], params: { knows: 'instances' } },
       {
         id: 'balancer',

@@ -73,8 +73,14 @@ export function userActionsOf({ scenario }: Lab, sparing = SPARING): UserAction[
   const links = scenario.links.filter(({ between }) => between.every((id) => ids.includes(id)));
   const groupOf = (id: string): string => nodes.find((node) => node.id === id)?.group ?? id;
   const likes = links.map(({ between }) => between.map(groupOf).sort().join(' '));
+  // Cutting off a node whose links may all be idle shows only if one of them is used.
+  const onUse = (action: UserAction): UserAction => {
+    const id = /^(?:isolate|partition) ([^ ,]+)(?: \||$)/.exec(action.name)?.[1];
+    if (!nodes.some((node) => node.id === id && sparing.has(node.kind))) return action;
+    return { ...action, showsOn: { ways: ids.flatMap((other) => [`${id}->${other}`, `${other}->${id}`]) } };
+  };
   return [
-    ...targets.flatMap(nodeActions),
+    ...targets.flatMap(nodeActions).map(onUse),
     ...links.flatMap(({ between: [a, b], oneWay }, index) => {
       const spares = nodes.some((node) => [a, b].includes(node.id) && sparing.has(node.kind));
       const isInCrowd = nodes.some(
@@ -87,7 +93,7 @@ export function userActionsOf({ scenario }: Lab, sparing = SPARING): UserAction[
     ...sidesOf(
       present.map(({ id }) => id),
       ids,
-    ).map((sides) => fault(`partition ${sides}`)),
+    ).map((sides) => onUse(fault(`partition ${sides}`))),
     ...membershipActions(scenario.nodes),
   ];
 }
@@ -136,6 +142,8 @@ export const SPARING: ReadonlySet<string> = new Set([
   'replica',
   // These nodes use some links only when other nodes fail.
   'cache-level',
+  // A job calls its servers only while it runs.
+  'batch-job',
   // Leaves talk to each other only for tied requests, participants only about a transaction in doubt.
   'leaf',
   'commit-participant',
