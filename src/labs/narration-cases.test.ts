@@ -92,7 +92,15 @@ const CASES: [string, string, number, string, KnobValues?][] = [
   ['circuit-breaker/count-window', '5s crash dependency', 9, 'fallbacks transition'],
   ['scaling/vertical', '10s..20s crash big', 21.5, 'errors cause:lostEarlier'],
   ['sharding/hash', '10s..15s crash s3', 15.5, 'errorCount cause:lostEarlier'],
-  ['load-balancing/ip-hash', '10s pause lb', 13, 'stalled plainCause:sentToPaused'],
+  [
+    'load-balancing/ip-hash',
+    '10s pause lb',
+    13,
+    'stalled plainCause:sentToPaused',
+    { 'clients.timeoutMs': 0 },
+  ],
+  // The first requests to time out were served, and their responses wait at lb.
+  ['load-balancing/ip-hash', '10s pause lb', 13, 'outage plainCause:sentToPaused'],
   ['rate-limiting/sliding-window-counter', '10s crash lb', 18, 'outage othersFail plainCause:sentToDown'],
   ['retries/backoff-with-jitter', '10s slow api 10', 18, 'retryStorm outage'],
   ['retries/no-retries', '10s slow api 10', 13, 'plainCause:slowed'],

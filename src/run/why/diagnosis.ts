@@ -96,6 +96,19 @@ export function diagnoseDecisiveCall(
   return diagnoseAttempts(scan, actions, request, true);
 }
 
+/** Whether the callee has responded, and the response has spent most of the call's time at a paused caller. */
+function waitsAtPausedCaller({ traced }: Scan, actions: readonly Clip[], hop: Hop, untilUs: number): boolean {
+  const { from, sentUs, answeredUs } = hop;
+  const endUs = hop.endedUs ?? untilUs;
+  if (answeredUs === null || endUs - answeredUs <= answeredUs - sentUs) return false;
+  return actions.some(
+    (clip) =>
+      clip.input.action === 'pause' &&
+      targetsNode(traced.model, clip.input, from) &&
+      overlaps(clip, answeredUs, endUs),
+  );
+}
+
 /** Of several attempts, diagnoses the first that a user action explains, or the last while the request waits; else the longest. */
 function diagnoseAttempts(
   scan: Scan,
@@ -127,7 +140,9 @@ function diagnoseAttempts(
       : request.wrong?.name === 'lostWrites'
         ? children.findLast((child) => hopSucceeded(child) && child.type === 'write')
         : (failedChild(hop, children) ?? children.find(tookTime));
-    return next && !(isLost && !isStaleRead) ? deepest(next) : hop;
+    return next && !(isLost && !isStaleRead) && !waitsAtPausedCaller(scan, actions, next, untilUs)
+      ? deepest(next)
+      : hop;
   };
   const groupOf = ({ to }: Hop): string => nodeOf(scan.traced.model, to).group;
   const failedChild = (hop: Hop, children: readonly Hop[]): Hop | undefined => {
