@@ -198,12 +198,8 @@ it.each([
     'spike clients 10x',
     /^A spike in .* began\. While it overlapped another, their factors multiplied/,
   ],
-  [
-    'load-balancing',
-    'spike clients 10x',
-    'crash clients',
-    /no client sends requests now\. \d+ calls are still queued/,
-  ],
+  ['load-balancing', 'spike clients 10x', 'crash clients', /no client sends requests now\./],
+  ['retries', 'spike clients 10x', 'crash clients', /no more are sent\. [\d,]+ calls are still queued/],
   ['replication', 'isolate db2', 'kill db3', /new writes exist only on db1/],
   [
     'observability',

@@ -79,10 +79,8 @@ function expectToldNumber({ first }: Row, facts: readonly Fact[], place: string)
   expect([...new Set(titles)], place).toEqual(titles);
   const index = facts.findIndex((fact) => numberOf(fact) !== undefined);
   // These have a figure that their sentence does not quote.
-  const hasOwnFigure = ({ kind, metrics = [] }: Fact): boolean =>
-    metrics.length > 0 || kind === 'cancelled' || kind === 'spikeLoad';
-  if (index < 0 || facts[index].kind === 'cancelled' || facts.slice(0, index).some(hasOwnFigure))
-    return false;
+  const hasOwnFigure = ({ kind, metrics = [] }: Fact): boolean => metrics.length > 0 || kind === 'spikeLoad';
+  if (index < 0 || facts.slice(0, index).some(hasOwnFigure)) return false;
   // Only the chart of roles has notes.
   if (notes) return false;
   // The chart of latency has the age of the oldest request beside its p99.

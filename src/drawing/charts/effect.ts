@@ -10,7 +10,6 @@ import type { Subject } from './subject';
 const OUTCOMES = {
   failed: { says: 'requests failed', one: 'request failed' },
   degraded: { says: 'requests got a fallback', one: 'request got a fallback' },
-  cancelled: { says: 'requests cancelled', one: 'request cancelled' },
 };
 
 export const FAILED_REQUESTS: Plotted = { ...OUTCOMES.failed, stat: 'count' };

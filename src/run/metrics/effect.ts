@@ -11,7 +11,7 @@ import { endCounters, ERROR_REASONS, signalsIn, storedWindows, type Signals, typ
 export type Effect = { sinceUs: number } & (
   | {
       kind: 'requests';
-      outcome: 'failed' | 'degraded' | 'cancelled';
+      outcome: 'failed' | 'degraded';
       /** The clients, and their names if they are on screen. Default: those that the charts count. */
       from?: { clients: readonly string[]; names: readonly string[] };
     }

@@ -16,8 +16,6 @@ function effectOnRequests(fact: RequestFact, sinceUs: number): Effect | undefine
       return fact.kind === 'pending' && errors?.isUsual === false
         ? failed
         : { kind: 'signal', signal: now.waitingMs < STUCK_MS ? 'waitingMs' : 'inFlight', sinceUs };
-    case 'cancelled':
-      return { kind: 'requests', outcome: 'cancelled', sinceUs };
     case 'fallbacks':
       return now.fallback > 0
         ? { kind: 'signal', signal: 'fallback', sinceUs }

@@ -54,7 +54,6 @@ export type RequestFact = { requests: Requests } & (
   | { kind: 'pending' | 'stalled'; isNew: boolean }
   /** Errors have paused without a success since, or without enough successes to be sure. */
   | { kind: 'unconfirmed' }
-  | { kind: 'cancelled' }
   | { kind: 'unproven'; failing: { type: string; group: string | null; succeeding?: string } | null }
   | { kind: 'errorsStopped'; without?: string }
   | { kind: 'noErrors'; isSure: boolean; reason?: NarrationPart[] | null }

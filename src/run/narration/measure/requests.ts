@@ -169,9 +169,7 @@ function classify(clients: Clients): RequestFact {
   }
   if (isPending) return { kind: 'pending', requests, isNew };
   if (context.isTrafficOff) return idle;
-  const degradation = isResuming
-    ? null
-    : (findCancelled(clients) ?? findFallbacks(clients) ?? findSlowdown(clients));
+  const degradation = isResuming ? null : (findFallbacks(clients) ?? findSlowdown(clients));
   return degradation ?? (errors?.isUsual === true ? { kind: 'usualErrors', requests } : judgeCalm(clients));
 }
 
@@ -214,15 +212,6 @@ function isNewIn({ context, requests, beforeAction }: Clients, isSo: (signals: S
   return (
     context.actionUs === context.startUs || (!isSo(beforeAction) && requests.now.fromUs >= context.actionUs)
   );
-}
-
-/** Cancelled requests are neither successes nor errors, so they leave a gap below the offered traffic. */
-function findCancelled({ context, sources, requests }: Clients): RequestFact | null {
-  const windows = storedWindows(context.session, requests.now.fromUs).filter(
-    ({ fromUs }) => fromUs < requests.now.toUs,
-  );
-  const cancelled = countIn(windows, endCounters(sources, ['cancelled']));
-  return 2 * cancelled > countIn(windows, sources.requests) ? { kind: 'cancelled', requests } : null;
 }
 
 /** Rare requests miss most windows, so fallbacks go on until a proper response follows. */

@@ -95,12 +95,10 @@ function afterErrors(scene: Scene, requests: Requests, clause: NarrationPart[]):
 /** Service that is worse than before the faults, although requests do not fail. */
 function degradationWords(
   scene: Scene,
-  fact: FactOf<'cancelled' | 'fallbacks' | 'latency' | 'throughput'>,
+  fact: FactOf<'fallbacks' | 'latency' | 'throughput'>,
 ): NarrationPart[] {
   const { now, baseline, names } = fact.requests;
   const from = fromWords(names);
-  if (fact.kind === 'cancelled')
-    return say`most requests${from} are cancelled: their client sends the next before the response arrives`;
   const still = fact.isNew ? '' : 'still ';
   if (fact.kind === 'fallbacks') {
     if (now.fallback > 0)
@@ -189,7 +187,6 @@ export function requestWords(scene: Scene, fact: RequestFact): Statement {
   const from = fromWords(requests.names);
   const [errors, quiet] = [errorWords(scene, requests), quietWords(scene, requests)];
   switch (fact.kind) {
-    case 'cancelled':
     case 'fallbacks':
     case 'latency':
     case 'throughput':
