@@ -61,7 +61,7 @@ describe('commands', () => {
     expect(eventsOf(ran)).toEqual(['Opened', 'Deposited 500', 'Withdrawn 200']);
     expect(liveOf(ran, 's1')).toEqual([3, 300]);
     expect(ran.told).toMatchObject([
-      { atMs: 46, status: 'completed', answer: { accepted: true, version: 2, balanceCents: 500 } },
+      { atMs: 61, status: 'completed', answer: { accepted: true, version: 2, balanceCents: 500 } },
       { atMs: 131, status: 'completed', answer: { accepted: true, version: 3, balanceCents: 300 } },
     ]);
   });
@@ -112,7 +112,7 @@ describe('commands', () => {
   });
 
   it('whose append was not answered are looked for before they are tried again', () => {
-    const cut = during(25, 60, 'cut', 'store->s1');
+    const cut = during(40, 75, 'cut', 'store->s1');
     const ran = run([command(0, 'deposit', 500)], {}, { inputs: [cut] });
     expect(eventsOf(ran)).toEqual(['Opened', 'Deposited 500']);
     expect(ran.told[0]).toMatchObject({ status: 'completed', answer: { accepted: true, version: 2 } });

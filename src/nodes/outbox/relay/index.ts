@@ -22,13 +22,14 @@ import { relayParams } from './params';
 import { CALLS, readLater, type CallData, type RelayContext, type RelayState } from './state';
 import { endRound, noteTable, noteTicks, readTable } from './table';
 
-/** An operator runs the relay while a service is set to use the outbox, and until that is empty. */
+/** An operator stops the relay while all services of its database do dual writes, once the outbox is empty. */
 function isDeployed({ params, observer }: RelayContext): boolean {
-  return observer.nodes.some((node) =>
-    node.id === params.database
-      ? (diskOf(node, OUTBOX_DATABASE)?.outbox.size ?? 0) > 0
-      : node.params.database === params.database && node.params.events === 'outbox',
+  const services = observer.nodes.filter(
+    (node) => node.params.database === params.database && 'events' in node.params,
   );
+  if (services.length === 0 || services.some((node) => node.params.events === 'outbox')) return true;
+  const database = observer.nodes.find(({ id }) => id === params.database);
+  return database !== undefined && (diskOf(database, OUTBOX_DATABASE)?.outbox.size ?? 0) > 0;
 }
 
 function read(ctx: RelayContext, state: RelayState): void {

@@ -104,10 +104,12 @@ describe('a primary', PATIENT, () => {
     expect(replicaIn(late, 'db1').durable.term).toBe(2);
   });
 
-  it('[RP9] stops when the witness is gone, and goes on when it is back', () => {
+  it('[RP9] stops when the witness is gone, unless it may outlive it, and goes on when it is back', () => {
     const inputs = [during(2_000, 7_000, 'crash', 'witness')];
-    expect(replicaIn(runGroup(BASE, inputs, 6_000), 'db1').role).toBe('fenced');
-    expect(primariesIn(runGroup(BASE, inputs, 12_000))).toHaveLength(1);
+    const parts = { ...BASE, replica: { outlivesWitness: false } };
+    expect(replicaIn(runGroup(BASE, inputs, 6_000), 'db1').role).toBe('primary');
+    expect(replicaIn(runGroup(parts, inputs, 6_000), 'db1').role).toBe('fenced');
+    expect(primariesIn(runGroup(parts, inputs, 12_000))).toHaveLength(1);
   });
 
   it('[RP13] that hands over has sent everything first', () => {

@@ -30,12 +30,12 @@ describe('GT section 4: a write waits for the k-th fastest of n replicas', PATIE
   const WRITES = 1_500;
   const MEAN_MS = 10;
 
-  /** Times to the replicas are exponential, and their answers take none. Writes are far apart. */
+  /** Times to the replicas are exponential, and their flushes and answers take none. Writes are far apart. */
   function waits(k: number, n: number) {
     const sim = runGroup(
       {
         databases: n + 1,
-        replica: { waitsFor: 'some', waitsForCount: k },
+        replica: { waitsFor: 'some', waitsForCount: k, flushMs: 0 },
         source: { mode: 'closed', users: 1, thinkTimeMs: 200, thinkShape: 'constant' },
         links: (ids) => [
           ...mesh(ids).filter(({ from }) => from !== 'db1'),

@@ -68,12 +68,14 @@ describe('a saga broker', () => {
 
   it('[SG18] dead-letters an event that its subscriber fails to process, until a person retries it', () => {
     const inputs = ['1s..3s set payments.failureRatio 1', '20s do broker retry'];
-    const before = runOf(19, inputs);
+    // A failure event would cancel the order instead.
+    const knobs = { 'broker.failureEvents': false };
+    const before = runOf(19, inputs, knobs);
     expect(count(before, 'broker.parked')).toBeGreaterThan(10);
     expect(diskOf(before.sim.node('orders'), SAGA_PARTICIPANT)?.books.held.size).toBe(
       count(before, 'broker.parked'),
     );
-    expectAllDone(runOf(25, inputs));
+    expectAllDone(runOf(25, inputs, knobs));
   });
 
   it.each([
@@ -81,7 +83,7 @@ describe('a saga broker', () => {
     [', but not one whose acknowledgement was lost', ['1s..8s loss payments->broker 50%']],
   ])('[SG19] compensates a step that keeps failing%s', (_, loss) => {
     const inputs = ['1s..8s set payments.failureRatio 0.5', ...loss];
-    const session = runOf(40, inputs, { 'broker.failureEvents': true });
+    const session = runOf(40, inputs);
     expect(count(session, 'orders.sagasCompensated')).toBeGreaterThan(10);
     expect(diskOf(session.sim.node('orders'), SAGA_PARTICIPANT)?.books.held.size).toBe(0);
     expect(invariantStatuses(session.sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
