@@ -77,12 +77,12 @@ function reachedCaps({ params }: ModelNode, { nodes }: Model, turned: readonly s
 function distantCaches({ id, params, tables }: ModelNode, own: readonly Wire[], { links }: Model): string[] {
   const data = own.filter(({ param }) => param === 'data');
   const caches = data.filter(({ to }) => to[0].kind.kind === 'cache');
+  const { callSettings }: ServiceTables = tables ?? {};
   if (caches.length === data.length || !params.cacheTimeoutMs) return [];
   return caches.flatMap(({ name, to: [cache] }) => {
     const ways = links.filter(({ from, to }) => [from, to].every((end) => end === id || end === cache.id));
     const tripMs = ways.reduce((sum, { latencyUs }) => sum + latencyUs.mean, 0) / US_PER_MS;
-    const hasOwn =
-      entryOf((tables as ServiceTables | undefined)?.callSettings, name)?.timeoutMs !== undefined;
+    const hasOwn = entryOf(callSettings, name)?.timeoutMs !== undefined;
     return !hasOwn && tripMs >= Number(params.cacheTimeoutMs)
       ? `A round trip to ${name} takes ${tripMs} ms, so the calls of {me} time out. Raise {me}.cacheTimeoutMs.`
       : [];
