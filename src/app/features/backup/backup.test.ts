@@ -1,6 +1,7 @@
 /** Saves and restores the work that the page's own functions have stored, with storage and database in memory. */
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { checkTalk } from '../../../scenario/formats/talks/talk-file';
 import { CHALLENGES } from '../../../challenges/shared/list/index';
 import type { Guide } from '../../../scenario/formats/guides/guide';
 import { writeResult } from '../../../scenario/formats/results/guide-result';
@@ -144,11 +145,20 @@ const entries = (): Map<string, unknown> =>
       .map(([name, text]) => [name, JSON.parse(text)]),
   );
 
+/** A backup with its runs, systems and talks as their readers give them. */
+function migrated(file: string): unknown {
+  const readers = { moment: checkMoment, scenario: checkScenario, talk: checkTalk };
+  return JSON.parse(JSON.stringify(timeless(file)), (name, value: unknown) => {
+    const read = name in readers ? readers[name as keyof typeof readers](value) : null;
+    return read?.ok ? read.value : value;
+  });
+}
+
 describe('a backup', () => {
   it('of version 2, as it was released, is restored whole', async () => {
     const [page, file] = [await visit(), sampleText('faultline.backup.json')];
     expect(await page.restore(file)).toMatch(/^Restored 1 system, 1 talk.* 2 recent runs/);
-    expect(timeless(await page.save())).toEqual(timeless(file));
+    expect(migrated(await page.save())).toEqual(migrated(file));
   });
 
   it('of release 1.2.0 keeps the numbers of Compare', async () => {
@@ -325,7 +335,7 @@ describe('a backup', () => {
       expect(page.said()).toMatch(/^b\.json was not opened: (?!.*\. )/);
       expect(all()).toEqual(before);
     };
-    await refuses(file.replace('"version": 1', '"version": 3, "more": 1'), /a newer version/);
+    await refuses(file.replace('"version": 2', '"version": 3, "more": 1'), /a newer version/);
     await refuses(new Uint8Array(50_000_001), /larger than 50 MB/);
     await refuses(file.replace('"source": "// draft 1"', '"source": 1'), /echo.draft” is damaged \(line \d+/);
     await refuses(file.replace('faultline.guides', 'faultline.prefs'), /prefs” is unknown/);

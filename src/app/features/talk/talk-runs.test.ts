@@ -4,7 +4,7 @@ import { loadLab } from '../../../labs/index';
 import { currentBranch } from '../../../run/shared/log';
 import { labForOwnSystem } from '../../../run/shared/saved-moment';
 import { chain } from '../../../run/testing/sessions';
-import { labRevision } from '../../../scenario/formats/revision';
+import { ENGINE_REVISION, labRevision } from '../../../scenario/formats/revision';
 import {
   canPlayOn,
   checkTalk,
@@ -136,7 +136,9 @@ describe('a slide', () => {
       const saved = JSON.parse(sampleText(name)) as { slides: TalkSlide[] };
       const read = checkTalk(saved);
       if (!read.ok) throw new Error(read.problem);
-      expect(writeTalk(read.value)).toMatchObject({ slides: saved.slides });
+      // The migration raises the engine revision.
+      const slides = saved.slides.map((slide) => ('engine' in slide ? { ...slide, engine: ENGINE_REVISION } : slide));
+      expect(writeTalk(read.value)).toMatchObject({ slides });
       const speaker = await openSpeaker();
       await speaker.enter('raft');
       await speaker.play(read.value.slides);
