@@ -3,7 +3,7 @@ import type { LabFacts } from '../../testing/lab-facts';
 
 export const facts: LabFacts = {
   searchPhrases: ['read model', 'I saved it but I can’t see it'],
-  otherStoryNumbers: '2 times, 0.5 an, 4 bugs, 11, 4.3 s, 4.6 s, 8.0 s, 0.5 s',
+  otherStoryNumbers: '2 times, 0.5 an, 4 bugs, 11, 4.3 s, 4.6 s, 8.0 s, 1.1 s',
   cardsAtSteps: (broken, cured, price) => {
     expect([broken, cured, price].flatMap(({ verdicts }) => verdicts)).toEqual([
       'Your change is missing.',
