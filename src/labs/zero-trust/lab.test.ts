@@ -133,10 +133,9 @@ describe('a stolen token', BUSY, () => {
     expectEndAt(answers, 9.955, 'highRisk');
   });
 
-  it('changes nothing, because the device is not known', () => {
-    const asThief = { ...SHORT, 'ann.worksDuringTheft': false };
-    const sim = traced(lab, 5, asThief, ['3s do ann steal', '4s do ann tryAll']);
-    expect(causesIn(answersIn(sim))).toEqual(['unknownDevice', 'unknownDevice', 'noRight']);
+  it('does not make its user’s own device unknown', () => {
+    const sim = traced(lab, 5, SHORT, ['3s do ann steal', '4s do ann tryAll']);
+    expect(causesIn(answersIn(sim))).toEqual(['noRight']);
   });
 });
 

@@ -51,7 +51,11 @@ describe('each gateway alone', () => {
   it('lets through what the limit allows, refuses the rest, and tells both how they stand', () => {
     const { told, count } = run([ask(0), ask(0), ask(0), ask(500)], alone);
     const headers = (remaining: number, more = {}): unknown => ({
-      headers: { 'RateLimit-Limit': 2, 'RateLimit-Remaining': remaining, 'RateLimit-Reset': 1, ...more },
+      headers: {
+        'RateLimit-Policy': '"default";q=2;w=1',
+        RateLimit: `"default";r=${remaining};t=1`,
+        ...more,
+      },
     });
     expect([...told].sort((a, b) => a.ask - b.ask).map(({ status, answer }) => [status, answer])).toEqual([
       [ok, headers(1)],
