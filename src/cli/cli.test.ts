@@ -174,7 +174,7 @@ describe('run', () => {
     // Nothing takes any time.
     const file = fileOf(
       'no-delay.json',
-      JSON.stringify({ version: 1, title: 'No delay', seed: 3, pace: 1, nodes, links: [] }),
+      JSON.stringify({ title: 'No delay', seed: 3, nodes, defaultDelays: false }),
     );
     const { code, out, err } = await sim('run', file, '--until', '5s');
     expect([code, out]).toEqual([1, '']);

@@ -41,7 +41,7 @@ describe('sweep --json', () => {
     );
     const knobs = ['--set', 'lb.strategy=roundRobin', '--set', 'servers.present=2'];
     const alone = await sim('run', 'load-balancing', ...GIVEN, ...knobs, '--seed', '4', '--json');
-    expect(runs[10]).toEqual({ ...JSON.parse(alone.out), told: undefined });
+    expect(runs[10]).toEqual({ ...JSON.parse(alone.out), variant: undefined, told: undefined });
     expect(Object.keys(runs[10].knobs)).toEqual(['lb.serverTimeoutMs', 'lb.strategy', 'servers.present']);
   });
 

@@ -15,7 +15,7 @@ const ALIASES: ReadonlyMap<string, readonly string[]> = new Map(
     heal: ['recover', 'clear faults'],
     fit: ['show everything'],
     help: ['keys', 'hotkeys'],
-    'before and after': ['baseline', 'many seeds', 'compare runs'],
+    'before and after': ['baseline', 'many seeds', 'comparison'],
     'compare all': ['sweep', 'parameter sweep'],
     'export film': ['film', 'video', 'gif'],
     'save picture': ['svg', 'png'],
