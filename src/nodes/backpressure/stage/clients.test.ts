@@ -37,11 +37,13 @@ function tenItems(source: Values, stages: Values, inputs: readonly Input[] = [])
 
 const countsOf = (sim: Simulation, ...metrics: string[]): number[] => metrics.map((one) => counted(sim, one));
 const RESULTS = ['source.requests.completed', 'source.requests.rejected', 's2.refusedDownstream'];
-const RELAYING = { policy: 'shed', relaysRejections: true };
+const RELAYING = { policy: 'shed' };
 
 describe('[BK6] the seven items that the sink rejects', () => {
-  it('are acknowledged and then discarded by default', () => {
-    expect(countsOf(tenItems({}, { policy: 'shed' }), ...RESULTS)).toEqual([10, 0, 7]);
+  it('are acknowledged and then discarded by stages that do not relay', () => {
+    expect(countsOf(tenItems({}, { policy: 'shed', relaysRejections: false }), ...RESULTS)).toEqual([
+      10, 0, 7,
+    ]);
   });
 
   it('fail for the client when the stages relay rejections', () => {

@@ -37,7 +37,16 @@ const scenario: Scenario = {
       id: 'app',
       kind: 'cache-level',
       at: [1, 0],
-      params: { next: 'stores', around: 'db', capacity: 10, ttlMs: 0, lookupTimeMs: 0, timeoutMs: 200 },
+      // s2 is a standby, so that the tests can count what one store holds.
+      params: {
+        next: 'stores',
+        spread: 'first',
+        around: 'db',
+        capacity: 10,
+        ttlMs: 0,
+        lookupTimeMs: 0,
+        timeoutMs: 200,
+      },
     },
     store('s1', 0),
     store('s2', 1),

@@ -120,7 +120,7 @@ describe('[TT1] hedged', () => {
       s2: server(10),
     };
     const { told, count } = runPlan(nodes, [{ atMs: 0, type: 'read' }], { latencyMs: 1, untilMs: 900 });
-    expect([count('s1.requests.completed'), count('s2.requests.completed')]).toEqual([1, 1]);
+    expect([count('s1.requests.cancelled'), count('s2.requests.completed')]).toEqual([1, 1]);
     expect(told).toMatchObject([{ atMs: 46, status: 'completed' }]);
   });
 });

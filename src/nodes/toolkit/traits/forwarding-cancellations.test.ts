@@ -11,6 +11,7 @@ import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';
 import { lacksOf } from '../../../scenario/model/warnings/lacks';
 import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
+import { nodeKinds } from '../../index';
 import { runSketch, sketch, type Part } from '../../testing/sketch';
 
 /** The parameter that names the next node. */
@@ -72,7 +73,7 @@ it('warns of a node further on, and ends in a circle', () => {
       lb: ['balancer', { servers: 'back', dropsCancelled: true }],
       back,
     });
-  expect(warningsOf(behind(['database']))).toEqual([
+  expect(warningsOf(behind(['database', { dropsCancelled: false }]))).toEqual([
     'asker.timeoutCancels has no effect on back while back.dropsCancelled is false.',
   ]);
   expect(warningsOf(behind(['gateway', { to: 'lb', dropsCancelled: true }]))).toEqual([]);
@@ -138,7 +139,11 @@ it('leaves nothing open in any chain of proxies, whatever goes wrong', async () 
 
 it('is on in every new component', () => {
   const proxies = PALETTE.filter(({ kind }) => kind in PROXIES);
-  expect(proxies.map(({ params }) => params.dropsCancelled)).toEqual(proxies.map(() => true));
+  expect(
+    proxies.map(
+      ({ kind, params }) => params.dropsCancelled ?? nodeKinds.get(kind)?.params.dropsCancelled.default,
+    ),
+  ).toEqual(proxies.map(() => true));
 });
 
 /** The routers of databases have their own tests, in `builder/under-load.test.ts`. */
@@ -149,14 +154,13 @@ it.each(testedLabs.map(({ id }) => id))(
   async (id) => {
     const { lab } = await openLab(id);
     const { nodes } = lab.scenario;
-    // A new revision of Load balancing would change the name that `run` prints for its released files.
-    expect(
-      nodes
-        .filter(({ kind, params }) => kind in PROXIES && params?.dropsCancelled !== true)
-        .map((node) => node.id),
-    ).toEqual(id === 'load-balancing' ? ['lb'] : []);
-
     const session = sessionOf(lab);
+    expect(
+      session.sim.world.nodes
+        .filter(({ kind, params }) => kind in PROXIES && params.dropsCancelled !== true)
+        .map((node) => node.id),
+    ).toEqual([]);
+
     const callers = new Set<string>();
     for (let us = 0; us < 3e6; us += 20_000) {
       session.advance(us);
