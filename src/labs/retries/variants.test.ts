@@ -55,7 +55,11 @@ describe('the drawn waits', () => {
   it.each(['fullJitter', 'equalJitter', 'decorrelatedJitter'])(
     'scatter within their range after a live switch to %s',
     (backoff) => {
-      const retries = drawn('exponential-backoff', [`0s set clients.retryBackoff ${backoff}`, OUTAGE]);
+      // The outage outlasts the longest first wait, so that there are second ones.
+      const retries = drawn('exponential-backoff', [
+        `0s set clients.retryBackoff ${backoff}`,
+        '0s..4s set api.failureRatio 1',
+      ]);
       expect(retries).toHaveLength(2);
       for (const { minUs, maxUs, samplesUs } of retries) {
         expect(new Set(samplesUs).size).toBeGreaterThan(2);
