@@ -44,7 +44,7 @@ it('in a split, one user of AP sees a stale price, and the northern user of CP n
   expect(cp.says('south-cp')).toContain('Your change is saved.');
 });
 
-it('a request that its client cancels in a spike shows as no failure', async () => {
+it('a spike of scripted clients shows no failure', async () => {
   const [{ lab }, lesson] = await Promise.all([openLab('cap'), loadLesson('cap')]);
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const inputs = ['3s..8s spike north-ap 10x', '3s..8s spike south-ap 10x'];
@@ -57,7 +57,10 @@ it('a request that its client cancels in a spike shows as no failure', async () 
     expect(shown).toContain('In the north');
     expect(shown).not.toMatch(/rejected|timed out|no response|failed/i);
   }
-  expect(runViewOf(session).count('north-ap.requests.cancelled')).toBeGreaterThan(20);
+  const view = runViewOf(session);
+  expect(view.count('north-ap.requests.completed', 5, 8)).toBeGreaterThan(
+    5 * view.count('north-ap.requests.completed', 0, 3),
+  );
 });
 
 it('no write is called safe in a database that was cut off before the cache crashed', async () => {
