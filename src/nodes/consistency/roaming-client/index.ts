@@ -132,7 +132,11 @@ function replicaFor(
 /** A session that does not roam would otherwise stay for ever where it has failed over to, however far that is. */
 function displace(ctx: ClientContext, { displaced }: RoamingClientState, place: number, from: string): void {
   const { moveRatio, avoidMs } = ctx.params;
-  if (moveRatio > 0 || isSticky(ctx.params) || displaced.values().some((places) => places.includes(place)))
+  if (
+    moveRatio > 0 ||
+    isSticky(ctx.params) ||
+    [...displaced.values()].some((places) => places.includes(place))
+  )
     return;
   if (!displaced.has(from)) ctx.setTimer('probe', avoidMs * US_PER_MS, from);
   displaced.set(from, [...(displaced.get(from) ?? []), place]);

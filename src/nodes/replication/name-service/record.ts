@@ -54,7 +54,9 @@ export function failedChecks({ regions }: Readonly<NameServiceState>, id: string
 /** With no healthy region there is no basis for a choice, so active ones keep their users, as in Route 53. */
 function takesUsers(state: Readonly<NameServiceState>, id: string): boolean {
   const isActive = state.regions.get(id)?.readiness === 'activeActive';
-  return isHealthy(state, id) || (isActive && !state.regions.keys().some((one) => isHealthy(state, one)));
+  return (
+    isHealthy(state, id) || (isActive && ![...state.regions.keys()].some((one) => isHealthy(state, one)))
+  );
 }
 
 export function standbysOf(state: Readonly<NameServiceState>): Standby[] {
