@@ -32,8 +32,8 @@ describe.each([1, 2, 3])('the retry policies with seed %i', (seed) => {
 });
 
 describe('the drawn waits', () => {
-  function drawn(id: string, inputs: readonly string[]): Waits['retries'] {
-    const { session } = playVariant(lab, lesson, id, { fault: { inputs }, figure: { toSec: 5 } });
+  function drawn(id: string, inputs: readonly string[], toSec = 5): Waits['retries'] {
+    const { session } = playVariant(lab, lesson, id, { fault: { inputs }, figure: { toSec } });
     const { cards } = viewOfDetails(session, { cards: [{ id: 'clients', shows: ['backoff'] }], names: {} });
     return (cards.clients?.widgets ?? []).flatMap((one) =>
       one.is === 'attempts' && one.form === 'waits' ? one.retries : [],
@@ -55,11 +55,12 @@ describe('the drawn waits', () => {
   it.each(['fullJitter', 'equalJitter', 'decorrelatedJitter'])(
     'scatter within their range after a live switch to %s',
     (backoff) => {
-      // The outage outlasts the longest first wait, so that there are second ones.
-      const retries = drawn('exponential-backoff', [
-        `0s set clients.retryBackoff ${backoff}`,
-        '0s..4s set api.failureRatio 1',
-      ]);
+      // A wait is sampled only once the longest one could have ended: 4.5 s for the second decorrelated one.
+      const retries = drawn(
+        'exponential-backoff',
+        [`0s set clients.retryBackoff ${backoff}`, '0s set api.failureRatio 1'],
+        8,
+      );
       expect(retries).toHaveLength(2);
       for (const { minUs, maxUs, samplesUs } of retries) {
         expect(new Set(samplesUs).size).toBeGreaterThan(2);

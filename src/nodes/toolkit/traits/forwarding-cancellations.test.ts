@@ -141,7 +141,8 @@ it('is on in every new component', () => {
   const proxies = PALETTE.filter(({ kind }) => kind in PROXIES);
   expect(
     proxies.map(
-      ({ kind, params }) => params.dropsCancelled ?? nodeKinds.get(kind)?.params.dropsCancelled.default,
+      ({ kind, params }) =>
+        ({ dropsCancelled: nodeKinds.get(kind)?.params.dropsCancelled.default, ...params }).dropsCancelled,
     ),
   ).toEqual(proxies.map(() => true));
 });
