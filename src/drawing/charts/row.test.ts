@@ -260,7 +260,7 @@ describe('the narration and the lesson chart after a fault', () => {
   });
 
   it('begin with the latency where only the age of the oldest request is told', async () => {
-    const { lesson, text } = await after('replication', 'isolate db2', 'isolate db3');
+    const { lesson, text } = await after('replication', '9s isolate db2', '9s isolate db3');
     const pending = lesson.hiddenReadings?.find(({ id }) => id === 'pending') ?? expect.fail(lesson.id);
     expect(text).toContain(`oldest request has been in flight for ${pending.number}`);
   });

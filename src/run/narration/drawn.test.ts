@@ -30,12 +30,18 @@ const api = (data: string, workers: number) => ({
 });
 const store = team('store', 3, 'quorum-node', { replicaTimeoutMs: 100 });
 
+/** It goes on calling a member that is dead. */
+function blindApi(workers: number) {
+  const node = api('store', workers);
+  return { ...node, params: { ...node.params, skipsDead: false } };
+}
+
 it('blames the workers that wait for a member of a group, and only when none is free', () => {
-  expect(lineOf(systemOf(clients, store, api('store', 4)), 'crash store1', 18)).toMatch(
+  expect(lineOf(systemOf(clients, store, blindApi(4)), 'crash store1', 18)).toMatch(
     /api (has no free worker: they|rejects requests: its workers) wait for store1\./,
   );
   const hasty = { ...clients, params: { ...clients.params, timeoutMs: 500 } };
-  expect(lineOf(systemOf(hasty, store, api('store', 100)), 'crash store1', 18)).toContain(
+  expect(lineOf(systemOf(hasty, store, blindApi(100)), 'crash store1', 18)).toContain(
     'Callers still try store1',
   );
 });
@@ -58,7 +64,9 @@ const replicas = [
 ];
 
 it('says that requests still fail long after a failover', () => {
-  expect(lineOf(systemOf(clients, api('db', 100), replicas), 'crash pg1', 40)).toMatch(
+  // This router goes on sending reads to the dead replica.
+  const router = part('db', 'replica-router', { replicas: 'pg', skipsDead: false });
+  expect(lineOf(systemOf(clients, api('db', 100), router, replicas.slice(1)), 'crash pg1', 40)).toMatch(
     /\d+ requests .* so far(?!, none in the last \d\d).* is the primary after [\d.]+ s\./,
   );
 });

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { ACTION_NAMES, ACTIONS, type ActionName, type Input } from '../../kernel/shared/input';
 import type { ParamValue } from '../../kernel/shared/params';
 import { MOMENT_LIMITS, type Moment, type MomentBranch } from '../formats/links/moment';
+import { ENGINE_REVISION } from '../formats/revision';
 
 const crash: Input = {
   id: 'i1',
@@ -27,7 +28,7 @@ const spike: Input = {
 export const smallMoment: Moment = {
   lab: 'load-balancing',
   scenario: null,
-  engine: 1,
+  engine: ENGINE_REVISION,
   revision: '0123abcd',
   knobs: { 'lb.strategy': 'powerOfTwo' },
   seed: 7,
@@ -121,7 +122,7 @@ const log: fc.Arbitrary<Moment['log']> = fc
 export const moments: fc.Arbitrary<Moment> = fc.record({
   lab: id,
   scenario: fc.constant(null),
-  engine: fc.nat(1_000),
+  engine: fc.integer({ min: ENGINE_REVISION, max: 1_000 }),
   revision: fc.stringMatching(/^[0-9a-f]{8}$/),
   knobs: fc.dictionary(
     fc.tuple(id, id).map((parts) => parts.join('.')),

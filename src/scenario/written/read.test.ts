@@ -76,9 +76,14 @@ describe('a short file', () => {
       'clients>api2 5',
       'api2>clients 9',
     ]);
-    expect(delays({ links: [{ between: ['api', 'api'], latencyMs: 3 }] })).toEqual(['api1 api2 3']);
-    expect(delays({ links: [one], defaultDelays: true })).toEqual(['api2 clients 9', 'clients api1 20']);
-    expect(delays({ links: [] })).toEqual([]);
+  });
+
+  it('changes only the links and the properties that it names', () => {
+    const usual = ['clients api1 20', 'clients api2 20'];
+    expect(delays({ links: [] })).toEqual(usual);
+    expect(delays({ links: [{ between: ['api', 'api'], latencyMs: 3 }] })).toEqual(['api1 api2 3', ...usual]);
+    expect(delays({ links: [{ between: ['clients', 'api'], lossRatio: 0.1 }] })).toEqual(usual);
+    expect(delays({ defaultDelays: false })).toEqual(['clients api1 0', 'clients api2 0']);
   });
 });
 

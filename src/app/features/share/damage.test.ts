@@ -2,6 +2,7 @@
 import { deflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { ENGINE_REVISION } from '../../../scenario/formats/revision';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { shortMoment } from '../../../scenario/formats/links/moment-link';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
@@ -128,7 +129,7 @@ describe('an early link, without a mark at its end', () => {
       value: {
         lab: 'circuit-breaker',
         scenario: null,
-        engine: 2,
+        engine: ENGINE_REVISION,
         revision: '4741c5b9',
         knobs: {},
         seed: 7,
@@ -138,7 +139,7 @@ describe('an early link, without a mark at its end', () => {
         selection: null,
         views: [],
         speed: 1,
-        hash: 'c7e4467f5b1be863',
+        hash: null,
       },
     });
     for (const rest of BEHIND) expect(await opened(link + rest, 'circuit-breaker')).toEqual(moment);

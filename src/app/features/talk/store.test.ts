@@ -141,10 +141,9 @@ describe('a talk', () => {
 });
 
 describe('a backup', () => {
-  it('has version 2 only with a talk, and restores one beside a different version of it', async () => {
+  it('restores a talk beside a different version of it', async () => {
     const tab = await openTabWithBackups();
     kept.set('faultline.code.echo.draft', '{"language":"js","source":"// mine"}');
-    expect(JSON.parse(await tab.save())).toMatchObject({ version: 1 });
     tab.add('a');
     const file = await tab.save();
     expect(JSON.parse(file)).toMatchObject({ version: 2 });

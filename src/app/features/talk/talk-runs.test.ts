@@ -137,7 +137,9 @@ describe('a slide', () => {
       const read = checkTalk(saved);
       if (!read.ok) throw new Error(read.problem);
       // The migration raises the engine revision.
-      const slides = saved.slides.map((slide) => ('engine' in slide ? { ...slide, engine: ENGINE_REVISION } : slide));
+      const slides = saved.slides.map((slide) =>
+        'engine' in slide ? { ...slide, engine: ENGINE_REVISION } : slide,
+      );
       expect(writeTalk(read.value)).toMatchObject({ slides });
       const speaker = await openSpeaker();
       await speaker.enter('raft');

@@ -32,7 +32,7 @@ describe('a scenario from outside', () => {
     ['{}', 'The scenario must be Object; it is "{}".'],
     [{}, 'version of the scenario is missing.'],
     [without('links'), 'links of the scenario is missing.'],
-    [whole({ version: 2 }), 'version of the scenario must be 1, the only version there is; it is 2.'],
+    [whole({ version: 3 }), 'version of the scenario must be at most 2, the latest version; it is 3.'],
     [whole({ title: 7 }), 'title of the scenario must be a text; it is 7.'],
     [whole({ title: 'x'.repeat(LIMITS.titleLength + 1) }), 'title of the scenario is too long; it is 121.'],
     [whole({ seed: -1 }), 'seed of the scenario must be at least 0; it is -1.'],
