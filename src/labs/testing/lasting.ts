@@ -32,10 +32,7 @@ export const LASTING: readonly Lasting[] = [
   {
     system: 'raft',
     why: 'A vote waits for two disks, which takes about an election timeout. So a leader is elected only by luck.',
-    example: {
-      knobs: { 'servers.diskMs': 200 },
-      faults: ['20s..25s spike c1 5', '20s..25s spike c2 5', '20s..25s pause s3'],
-    },
+    example: { knobs: { 'servers.diskMs': 200 }, faults: ['20s..25s crash s1'] },
     remedy: { 'servers.electionTimeoutMaxMs': 3000 },
   },
   {
