@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { ENGINE_REVISION } from '../../../scenario/formats/revision';
 import { lab } from '../../../labs/load-balancing/lab';
 import { createLog } from '../../../run/shared/log';
 import { experimentSetup } from '../../../scenario/lab/experiment';
@@ -26,7 +27,7 @@ const stops = slidesOf(
 const own: OwnGuide = {
   lab: 'load-balancing',
   scenario: null,
-  engine: 3,
+  engine: ENGINE_REVISION,
   revision: 'abc',
   title: 'Mine',
   stops,

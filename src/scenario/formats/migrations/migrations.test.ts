@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../../kernel/shared/input';
+import type { ParamValues } from '../../../kernel/shared/params';
 import { released } from '../../../labs/released';
 import { inputsOf } from '../../../labs/testing/runs';
 import { nodeKinds } from '../../../nodes/index';
-import { backoffUs, type Backoff } from '../../../patterns/retrying/index';
+import { backoffUs } from '../../../patterns/retrying/index';
 import { createLog, currentBranch } from '../../../run/shared/log';
 import { builtIn } from '../../model/parts';
 import type { Scenario } from '../../system/types';
@@ -32,7 +32,7 @@ function systemOf(version: number, kind: string, params: object) {
   return { version, title: 'Stored', seed: 1, pace: 1, nodes, links: [] };
 }
 
-function paramsOf({ nodes }: Scenario) {
+function paramsOf({ nodes }: Pick<Scenario, 'nodes'>): Partial<ParamValues> {
   return nodes[0].params ?? {};
 }
 
@@ -41,6 +41,13 @@ function readRun(parts: Partial<Moment>, inputs: string[] = [], scenario?: objec
   const log = createLog(inputsOf(inputs));
   const written = writeMoment({ ...smallMoment, engine: 3, knobs: {}, log, ...parts });
   return valueOf(checkMoment(scenario ? { ...written, lab: 'build', scenario } : written));
+}
+
+/** The value that the node of an own system has at a time. */
+function settingAt({ scenario, knobs, log }: Moment, param: string, sec: number) {
+  const target = `n.${param}`;
+  const input = currentBranch(log).inputs.findLast((one) => one.target === target && one.atUs <= sec * 1e6);
+  return input?.args[0] ?? (target in knobs ? knobs[target] : paramsOf(scenario ?? expect.fail())[param]);
 }
 
 describe('a scenario of version 1', () => {
@@ -150,25 +157,17 @@ describe('a run of engine revision 3', () => {
         );
         const run = readRun({ knobs }, inputs, systemOf(1, 'service', { ...params }));
         for (let sec = 0; sec <= changes.length; sec++) {
-          const former = Object.assign(
+          const former = [params, set, ...changes.slice(0, sec)].reduce<Required<typeof set>>(
+            (all, change) => ({ ...all, ...change }),
             { retryBackoff: 'fullJitter', retryBaseMs: 100 },
-            params,
-            set,
-            ...changes.slice(0, sec),
           );
-          const now = Object.fromEntries([
-            ['retryBaseMs', 200],
-            ...Object.entries(paramsOf(run.scenario ?? expect.fail())),
-            ...Object.entries(run.knobs).map(([target, value]) => [target.slice(2), value]),
-            ...currentBranch(run.log)
-              .inputs.filter(({ atUs }: Input) => atUs <= sec * 1e6)
-              .map(({ target, args }) => [target.slice(2), args[0]]),
-          ]);
-          const settings = { backoff: former.retryBackoff as Backoff, capUs: 5e6 };
+          const baseMs = Number(settingAt(run, 'retryBaseMs', sec) ?? 200);
+          expect(settingAt(run, 'retryBackoff', sec) ?? 'fullJitter').toBe(former.retryBackoff);
+          const settings = { backoff: former.retryBackoff, capUs: 5e6 };
           // Release 1 doubled the unit once more than today's function does.
           const shift = ['exponential', 'fullJitter'].includes(settings.backoff) ? 1 : 0;
           for (const attempt of [1, 2, 5])
-            expect(backoffUs({ ...settings, baseUs: 1000 * now.retryBaseMs }, attempt, 0, () => 0.5)).toBe(
+            expect(backoffUs({ ...settings, baseUs: 1000 * baseMs }, attempt, 0, () => 0.5)).toBe(
               backoffUs({ ...settings, baseUs: 1000 * former.retryBaseMs }, attempt + shift, 0, () => 0.5),
             );
         }
@@ -182,10 +181,11 @@ describe('a run of engine revision 3', () => {
     for (const [path, load] of Object.entries(released)) {
       const stored = await load();
       if (stored.engine !== undefined) continue;
-      for (const { id, group = id, params = {} } of valueOf(checkScenario(stored.scenario)).nodes) {
+      for (const node of valueOf(checkScenario(stored.scenario)).nodes) {
+        const params = paramsOf({ nodes: [node] });
         const backoff = params.retryBackoff ?? params.backoff ?? 'fullJitter';
         if (backoff !== 'fullJitter' || (params.retryBaseMs ?? params.baseMs ?? 200) !== 200)
-          found.set(`${path.slice(2, path.indexOf('/released'))} ${group}`, params);
+          found.set(`${path.slice(2, path.indexOf('/released'))} ${node.group ?? node.id}`, params);
       }
     }
     expect([...found.keys()].sort()).toEqual([...BACKOFFS_OF_LABS.keys()].sort());
