@@ -227,7 +227,8 @@ export const figures: readonly StoryFigure[] = [
     id: 'lock-ttl',
     alt: 'The server that held the lock has crashed. The page is expired and locked, the database is idle, and readers pile up at the servers.',
     system: systemOf(3),
-    knobs: { 'apps.loading': 'lock' },
+    // Readers do not fail over, so that the piles show the wait for the lock alone.
+    knobs: { 'apps.loading': 'lock', 'readers.triesOthers': false, 'readers.skipsDead': false },
     inputs: ['14.8s crash app2'],
     needsSeed: 'The seed decides which server gets the lock, and the crash names that server.',
     fromSec: 12,

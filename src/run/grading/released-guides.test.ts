@@ -34,7 +34,7 @@ it.each(guides.filter((_, index) => isLong || index % 16 === 0))(
     const released = (await loadReleasedGuide(labId, id, mark)) ?? expect.fail();
     const lab = (await labAtRevision(released, today)) ?? expect.fail();
     const rights = await createSyncJudge(builtIn, lab, { ...released, id }).rights();
-    const unanswered = released.stops.filter(({ question }, index) => question && !rights[index]?.length);
+    const unanswered = released.stops.filter(({ question }, index) => question && !rights[index].length);
     expect(unanswered).toEqual([]);
     const guide = (await loadGuide(labId, id)) ?? expect.fail();
     if (markOf(guide) === mark) expect(await createSyncJudge(builtIn, today, guide).rights()).toEqual(rights);

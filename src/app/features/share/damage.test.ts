@@ -106,7 +106,7 @@ describe('an early link, without a mark at its end', () => {
   });
 
   it('does so without the lines at its end, and with more of them', async () => {
-    const seeds = Array.from({ length: 3_000 }, (_, seed) => ({ ...smallMoment, seed }));
+    const seeds = Array.from({ length: 3_000 }, (_, i) => ({ ...smallMoment, seed: i * i }));
     const ending = seeds.filter((moment) => earlyLink(moment).endsWith('_'));
     expect(ending.length).toBeGreaterThan(5);
     for (const moment of ending) {

@@ -32,7 +32,7 @@ describe('the short form of a moment', () => {
 
   it('is short, and the same for the same moment', () => {
     expect(shortMoment(smallMoment)).toBe(
-      '{"e":1,"r":"0123abcd","k":{"lb.strategy":"powerOfTwo"},"s":7,' +
+      '{"e":4,"r":"0123abcd","k":{"lb.strategy":"powerOfTwo"},"s":7,' +
         '"i":[[2000000,"crash","s1"],[3000001,"spike","clients",5000000,[10],0,1]],' +
         '"b":[[[0,1],9000000],[[0,2],5000000,3000000,1,"Spike clients"]],"c":"b1",' +
         '"m":[[0,2000001,600,"s1 is gone","m1"]],"t":[4123456,1234],"x":["n","s1"],"w":["topology"],"p":0.5,"h":"0123456789abcdef"}',

@@ -143,13 +143,13 @@ describe('a run of engine revision 3', () => {
     expect(valueOf(checkMoment(writeMoment(run)))).toEqual(run);
   });
 
-  it('keeps every delay of its backoff, whatever it sets and when', () => {
+  it('keeps every delay of its backoff, whatever it sets and when', async () => {
     const backoff = fc.constantFrom('immediate', 'fixed', 'exponential', 'fullJitter', 'decorrelatedJitter');
     const values = fc.record(
       { retryBackoff: backoff, retryBaseMs: fc.integer({ min: 1, max: 2400 }) },
       { requiredKeys: [] },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(values, values, fc.array(values, { maxLength: 4 }), (params, set, changes) => {
         const knobs = Object.fromEntries(Object.entries(set).map(([param, value]) => [`n.${param}`, value]));
         const inputs = changes.flatMap((change, i) =>

@@ -48,16 +48,15 @@ export function migrateSlide(slide: RunSlide): RunSlide {
   const parsed = parseInputs(slide.inputs);
   const stored = { lab, scenario, knobs, inputs: parsed, hash };
   const run = engine === undefined ? dropRetiredSettings(stored) : migrateRun({ ...stored, engine }, stored);
-  const { hash: _, ...rest } = slide;
   return {
-    ...rest,
+    ...slide,
     ...(engine !== undefined && { engine: ENGINE_REVISION }),
     ...(run.scenario && { scenario: run.scenario }),
     ...((slide.knobs ?? Object.keys(run.knobs).length > 0) && { knobs: run.knobs }),
     ...(slide.inputs && {
       inputs: run.inputs.map((input) => slide.inputs?.[parsed.indexOf(input)] ?? input),
     }),
-    ...(run.hash !== null && { hash: run.hash }),
+    ...(hash !== null && { hash: run.hash ?? undefined }),
   };
 }
 
