@@ -25,6 +25,7 @@ it('names in the skill and its page of estimates only parameters of the palette,
   const known = PALETTE.flatMap(({ kind }) => paramsOf(kind));
   const text = writeSkill(builtIn) + readFileSync('docs/reference/estimates.md', 'utf8');
   const words = new Set(text.match(/(?<=`)[a-z]\w*(?=`)/g));
-  const others = 'faultline harmed nodes params database count depends_on guessed leastConnections';
+  const others =
+    'faultline harmed nodes params database count depends_on guessed leastConnections zoneLatencyMs';
   expect([...words].filter((word) => !known.includes(word) && !others.split(' ').includes(word))).toEqual([]);
 });

@@ -7,11 +7,12 @@ import { drawingWarnings } from './warnings';
 
 beforeAll(loadAllParts);
 
-it('has no warning for a lab or an example that is run as a file', async () => {
+it('has no warning for a lab or an example that is run as a file, but for a value that it chose', async () => {
   const found: string[] = [];
   for (const id of systemIds)
     found.push(...drawingWarnings(builtIn, (await openSystem(id)).scenario).map((says) => `${id}: ${says}`));
-  expect(found).toEqual([]);
+  // Its users do not fail over, because its two callers are alternatives.
+  expect(found).toEqual([expect.stringMatching(/^service-discovery: .*Fix: users.triesOthers=true$/)]);
 }, 60_000);
 
 it('warns of clients that were told not to fail over, with the fix', () => {

@@ -57,7 +57,7 @@ const deadline: SituationNumber = {
 function requestSec({ setting, highest }: ConfiguredSystem): number {
   const attempts = setting('clients.retryAttempts');
   const waitsMs = Array.from({ length: attempts - 1 }, (_, i) =>
-    Math.min(setting('clients.retryCapMs'), highest('clients.retryBaseMs') * 2 ** i),
+    Math.min(setting('clients.retryCapMs'), highest('clients.retryBaseMs') * (1 << Math.min(i, 21))),
   );
   const deadlineMs =
     setting('clients.deadlineAfterMs') * (setting('clients.deadlineRestarts') ? attempts : 1);

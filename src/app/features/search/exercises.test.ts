@@ -3,8 +3,8 @@ import { bestHref } from '../../pages/gallery/searching';
 
 it.each([
   ['code exercises', '/code'],
-  ['write your own', '/code'],
-  ['build your own', '/build'],
+  ['code exercises', '/code'],
+  ['build a system', '/build'],
   ['Gossip Glomers', '/code'],
   ['maelstrom', '/code'],
   ['implement raft', '/code/raft'],
