@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import type { RunReport } from '../src/app/state/run/report';
 import {
   clip,
   clock,
@@ -23,7 +22,7 @@ import {
 
 const releasedMoments = JSON.parse(
   readFileSync(join(import.meta.dirname, '../src/app/features/share/released/moments.json'), 'utf8'),
-) as (Omit<RunReport, 'seed'> & { link: string })[];
+) as { lab: string; link: string; us: number }[];
 
 /** A run with a past that was changed, paused after a second: s2 crashed, and on another branch s3. */
 async function changedPast(page: Page): Promise<void> {
@@ -37,13 +36,13 @@ async function changedPast(page: Page): Promise<void> {
   await clock(page).toBe(1);
 }
 
-test('released links open the run they were made of, in the built page too', async ({ page }) => {
-  for (const { lab, link, us, events, hash, modes } of releasedMoments.slice(0, 3)) {
+test('released links open at their time, in the built page too', async ({ page }) => {
+  for (const { lab, link, us } of releasedMoments.slice(0, 3)) {
     await page.goto(`/${link}`);
     await expect(page.getByRole('status').filter({ hasText: 'Play from here' })).not.toContainText('another');
     await expect
       .poll(() => page.evaluate(() => window.faultline?.run()))
-      .toMatchObject({ lab, us, events, hash, modes });
+      .toMatchObject({ lab, us });
   }
 });
 
@@ -71,11 +70,26 @@ test('a link opens the same moment elsewhere, paused, with the same hash and the
   await elsewhere.close();
 });
 
-test('a link whose hash does not fit opens all the same, and says so', async ({ page }) => {
-  const said = { e: 99, r: '00', b: [[[], 900_000]], t: [800_000, 9e9], h: '0123456789abcdef' };
-  await page.goto(momentLink('load-balancing', said));
-  await expect(page.getByText('Made by another version; this run may differ.')).toBeVisible();
-  await clock(page).toBe(0.8);
+test('a run that differs opens at its time, says so, and marks nothing by number', async ({ page }) => {
+  // Far more events happen by these times.
+  const stored = { e: 3, r: 'aba57b95', t: [4_000_000, 50], m: [[0, 2_000_000, 20, 'calm', 'm1']], q: 12 };
+  const run = { i: [[3_000_000, 'crash', 's2']], b: [[[0, 1], 4_000_000]], h: '0123456789abcdef' };
+  const link = momentLink('load-balancing', { ...stored, ...run });
+  const notice = page.getByText(/Made by another version; this run may differ\. The request .* is not marked/);
+  await page.goto(link);
+  await expect(notice).toBeVisible();
+  await clock(page).toBe(4);
+  await expect(node(page, 's2')).toContainText('crashed');
+  await page
+    .getByRole('button', { name: /^Bookmark at .*: calm/ })
+    .first()
+    .click();
+  await clock(page).toBe(2);
+
+  await page.goto('about:blank');
+  await page.goto(link.replace('/m/', '/embed/m/'));
+  await expect(notice.first()).toBeVisible();
+  await expect.poll(() => page.evaluate(() => window.faultline?.run())).toMatchObject({ us: 4_000_000 });
 });
 
 test('hostile and broken links leave the lab as it is, with one sentence', async ({ page }) => {
@@ -149,7 +163,7 @@ test('a scenario is saved with its knobs, opened by a drop, and then travels as 
   const saving = page.waitForEvent('download');
   await command(page, 'save the scenario');
   const text = readFileSync(await (await saving).path(), 'utf8');
-  expect(JSON.parse(text)).toMatchObject({ version: 1, seed: 7 });
+  expect(JSON.parse(text)).toMatchObject({ version: 2, seed: 7 });
   const transfer = await page.evaluateHandle((content) => {
     const data = new DataTransfer();
     data.items.add(new File([content], 'own.json', { type: 'application/json' }));

@@ -40,7 +40,7 @@ export function readPlan(
   const logged = moment ? currentBranch(moment.log).inputs.filter(({ muted }) => !muted) : [];
   const done = inputsWithout(scenario, logged, varied);
   const plan = {
-    lab: nameOf(found),
+    lab: labOfRecording(found) ?? found.name,
     scenario,
     invariants,
     knobs: { ...knobsOf(found, axes), ...knobs },
@@ -60,11 +60,16 @@ export function readPlan(
   return plan;
 }
 
+/** The id of the lab whose scenario a stored run uses; null for other subjects. */
+function labOfRecording({ recorded }: Subject): string | null {
+  return !recorded || recorded.moment.scenario || recorded.moment.program ? null : recorded.moment.lab;
+}
+
 /** The argument with which `run` starts the same lab again. A user's own scenario or code is named by its file. */
-export function nameOf({ name, scenario, recorded }: Subject): string {
-  if (!recorded || recorded.moment.scenario || recorded.moment.program) return name;
-  const revision = releasedRevision(scenario);
-  return revision === null ? recorded.moment.lab : `${recorded.moment.lab}@${revision}`;
+export function nameOf(found: Subject): string {
+  const lab = labOfRecording(found);
+  const revision = releasedRevision(found.scenario);
+  return lab === null ? found.name : revision === null ? lab : `${lab}@${revision}`;
 }
 
 /** The knobs of a recording or a variant, except those that are varied. */
