@@ -40,9 +40,7 @@ test('released links open at their time, in the built page too', async ({ page }
   for (const { lab, link, us } of releasedMoments.slice(0, 3)) {
     await page.goto(`/${link}`);
     await expect(page.getByRole('status').filter({ hasText: 'Play from here' })).not.toContainText('another');
-    await expect
-      .poll(() => page.evaluate(() => window.faultline?.run()))
-      .toMatchObject({ lab, us });
+    await expect.poll(() => page.evaluate(() => window.faultline?.run())).toMatchObject({ lab, us });
   }
 });
 
@@ -75,7 +73,9 @@ test('a run that differs opens at its time, says so, and marks nothing by number
   const stored = { e: 3, r: 'aba57b95', t: [4_000_000, 50], m: [[0, 2_000_000, 20, 'calm', 'm1']], q: 12 };
   const run = { i: [[3_000_000, 'crash', 's2']], b: [[[0, 1], 4_000_000]], h: '0123456789abcdef' };
   const link = momentLink('load-balancing', { ...stored, ...run });
-  const notice = page.getByText(/Made by another version; this run may differ\. The request .* is not marked/);
+  const notice = page.getByText(
+    /Made by another version; this run may differ\. The request .* is not marked/,
+  );
   await page.goto(link);
   await expect(notice).toBeVisible();
   await clock(page).toBe(4);

@@ -16,6 +16,7 @@ import {
 } from '../../kernel/shared/params';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { Path } from '../../patterns/reading/json';
+import { withFittingCacheTimeout } from './cache-timeouts';
 import type { Catalogue } from './catalogue';
 import { withoutGuess } from '../system/guessed';
 import {
@@ -75,11 +76,16 @@ export function buildModel(
     const mistake = tableMistakes(catalogue, node, changed.nodes).at(0);
     if (mistake) throw new ScenarioProblem(mistake.says, ['nodes', index, ...mistake.path]);
   }
+  const links = acrossZones(changed).flatMap(modelLinks);
   try {
     return createModel({
       seed,
-      nodes,
-      links: acrossZones(changed).flatMap(modelLinks),
+      nodes: nodes.map((node, index) =>
+        'cacheTimeoutMs' in (changed.nodes[index].params ?? {})
+          ? node
+          : withFittingCacheTimeout(node, nodes, links),
+      ),
+      links,
       policies: new Map(
         nodes.flatMap(({ kind }) => kind.policies ?? []).map((policy) => [policy.id, policy]),
       ),

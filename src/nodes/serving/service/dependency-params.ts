@@ -85,7 +85,7 @@ export const dependencyParams = {
   }),
   cacheTimeoutMs: real({
     title: 'Cache timeout',
-    help: 'How long a call to a cache beside a store can take, so that a dead cache holds no worker for long. 0 uses the call timeout.',
+    help: 'How long a call to a cache beside a store can take, so that a dead cache holds no worker for long. Left out, it is at least three round trips. 0 uses the call timeout.',
     unit: 'ms',
     min: 0,
     max: 600_000,

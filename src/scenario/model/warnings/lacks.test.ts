@@ -189,8 +189,13 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
   ).toHaveLength(1);
 });
 
-it('names a cache that is too far away to respond within the cache timeout', () => {
-  const system = systemOf(clients('api'), api({ data: 'cache db' }), part('cache', 'cache'), db);
+it('names a cache that is too far away to respond within a stated cache timeout', () => {
+  const system = systemOf(
+    clients('api'),
+    api({ data: 'cache db', cacheTimeoutMs: 50 }),
+    part('cache', 'cache'),
+    db,
+  );
   const at = (latencyMs: number): string[] =>
     lacksIn({ ...system, links: [{ between: ['api', 'cache'], latencyMs }] });
   expect(at(5)).toEqual([]);

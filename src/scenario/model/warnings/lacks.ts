@@ -2,8 +2,8 @@
 import { parseParamTarget, type Input } from '../../../kernel/shared/input';
 import type { Model, ModelNode } from '../../../kernel/model';
 import { isRelevant, namesIn } from '../../../kernel/shared/params';
-import { US_PER_MS } from '../../../kernel/shared/time';
 import { entryOf, type ServiceTables } from '../../../nodes/toolkit/shared/operations';
+import { roundTripMs } from '../cache-timeouts';
 import { CAPS, describeZoneBlindness } from './caps';
 import { companionLacks } from './companions';
 import { idleDrain, idleSettings, idleTables } from './idle-settings';
@@ -80,8 +80,7 @@ function distantCaches({ id, params, tables }: ModelNode, own: readonly Wire[], 
   const { callSettings }: ServiceTables = tables ?? {};
   if (caches.length === data.length || !params.cacheTimeoutMs) return [];
   return caches.flatMap(({ name, to: [cache] }) => {
-    const ways = links.filter(({ from, to }) => [from, to].every((end) => end === id || end === cache.id));
-    const tripMs = ways.reduce((sum, { latencyUs }) => sum + latencyUs.mean, 0) / US_PER_MS;
+    const tripMs = roundTripMs(links, id, cache.id);
     const hasOwn = entryOf(callSettings, name)?.timeoutMs !== undefined;
     return !hasOwn && tripMs >= Number(params.cacheTimeoutMs)
       ? `A round trip to ${name} takes ${tripMs} ms, so the calls of {me} time out. Raise {me}.cacheTimeoutMs.`
