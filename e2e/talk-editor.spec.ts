@@ -140,7 +140,7 @@ test('a talk from three labs is edited, saved with all work, and restored', asyn
   await expectOrder(page, [first, second, retries]);
   await page.keyboard.press('Escape');
   await press(page, 'ControlOrMeta+k');
-  await dialog.getByRole('combobox').fill('slides of your talk');
+  await dialog.getByRole('combobox').fill('edit talk');
   await page.keyboard.press('Enter');
   await button(dialog, 'Undo').click();
   await button(dialog, 'Undo').click();

@@ -336,7 +336,7 @@ test('Present plays a guide that is drafted for the run', async ({ page }) => {
   await press(page, 'b');
   await press(page, 'Escape');
   await press(page, 'ControlOrMeta+k');
-  await page.getByRole('dialog', { name: 'Commands' }).getByRole('combobox').fill('make a guide');
+  await page.getByRole('dialog', { name: 'Commands' }).getByRole('combobox').fill('make an assignment');
   await page.keyboard.press('Enter');
   await button(page, 'Guide').click();
   await page.getByLabel('Caption').fill('My own slide.');

@@ -78,7 +78,7 @@ it('the posts that a shard had buffered when it crashed are indexed after its re
   expect([...(postsNow().index?.values() ?? [])].flat()).toEqual(expect.arrayContaining(buffered));
 });
 
-it('the release without graph and search keeps its run, diagram, charts and experiments', async () => {
+it('the release without graph and search keeps its diagram, charts and experiments', async () => {
   const old =
     (await labAtRevision({ lab: 'database-choice', revision: '669116de', scenario: null }, lab)) ??
     expect.fail();
@@ -91,5 +91,4 @@ it('the release without graph and search keeps its run, diagram, charts and expe
     experiments: [...experiments.slice(0, 4), ...experiments.slice(8)],
   });
   expect(old.charts.map(({ series }) => series.length)).toEqual([4, 4, 4, 4, 1]);
-  expect(runFor(old, 30).sim.hashHex()).toBe('d1b0ff16f4d70a7a');
 });

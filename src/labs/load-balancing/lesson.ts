@@ -20,11 +20,11 @@ export const lesson: FixLesson = {
   chart: { title: 'Queue depth', says: 'queued at s3' },
   break: {
     button: 'Make s3 slow',
-    inputs: ['0s slow s3 5'],
+    inputs: ['0s slow s3 3'],
     words: {
-      trouble: 's3 is five times slower',
+      trouble: 's3 is three times slower',
       during:
-        '{s3} is five times slower, but {lb} still gives it every fourth request. In its queue: {#total request|requests}.',
+        '{s3} is three times slower, but {lb} still gives it every fourth request. In its queue: {#total request|requests}.',
       outcome:
         'Round robin does not look at load. {s3} still gets its quarter, and its queue has grown to {#total request|requests}.',
     },
