@@ -3,7 +3,12 @@
  * unchanged.
  */
 import { navigate } from 'wouter/use-hash-location';
-import { describeOtherVersion, isSameRun, pointsAtNumber } from '../../../run/shared/saved-moment';
+import {
+  describeOtherVersion,
+  isSameRun,
+  OTHER_VERSION,
+  pointsAtNumber,
+} from '../../../run/shared/saved-moment';
 import { currentBranch } from '../../../run/shared/log';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Moment } from '../../../scenario/formats/links/moment';
@@ -301,10 +306,10 @@ async function restoreViewState(
     ? null
     : describeOtherVersion(currentBranch(moment.log).inputs, pointsAtNumber(moment));
   const line = `${name}: ${describeMoment(labTitle(moment.lab, moment.scenario), moment)}`;
-  useShare.setState({ arrival: { line, warning } });
-  // An embed and the stage have no banner.
+  useShare.setState({ arrival: { line, warning: warning && OTHER_VERSION } });
+  // An embed and the stage have no banner, and a banner has room for one sentence.
   const hasBanner = !displayModeOf(location.hash).some((mode) => mode === 'embed' || mode === 'stage');
-  if (warning !== null && !hasBanner) notify(warning, 'warn');
+  if (warning !== null && (!hasBanner || warning !== OTHER_VERSION)) notify(warning, 'warn');
   if (moment.beat !== undefined) void restoreLessonStep(moment.beat, moment.pressUs);
   if (isSame) await restorePointers(moment);
   // A step of the protocol would move the run on from its time.
