@@ -13,13 +13,14 @@ export const lesson: FixLesson = {
   chart: { says: 'orders without an event' },
   broken: { 'no-event-lost': 'An order was stored, but never published' },
   break: {
-    button: 'Crash the broker for 2 s',
-    inputs: ['0s..2s crash broker'],
+    button: 'Crash the broker for 3 s',
+    // The outage outlasts the service's retries.
+    inputs: ['0s..3s crash broker'],
     words: {
       breaks: 'no-event-lost',
       trouble: 'broker crashes',
       during:
-        '{broker} is down for 2 s, but {orders} goes on storing. Orders without an event so far: {#total}.',
+        '{broker} is down for 3 s, but {orders} goes on storing. Orders without an event so far: {#total}.',
       outcome:
         'While {broker} was down, orders were stored but never published. {#total orders} will never be shipped.',
       atSec: 5,
