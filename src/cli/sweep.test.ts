@@ -193,7 +193,7 @@ describe('sweep in words', async () => {
       [4, {}],
     ]);
     const alone = await sim('run', 'load-balancing', '--seed', '4', '--until', '2s', '--json');
-    expect({ ...made[1], told: null }).toEqual(JSON.parse(alone.out));
+    expect({ ...made[1], variant: 'round-robin', told: null }).toEqual(JSON.parse(alone.out));
     const [, , titles, labels, row, ...more] = (await sim(...plain)).out.trimEnd().split('\n');
     expect([titles, labels, row].map((line) => /^\S/.test(line))).toEqual([true, true, true]);
     expect(more).toEqual([]);
