@@ -1,5 +1,6 @@
 /** The link to the end of a run. For a lab it is made of the summary alone, so that a stored one will do. */
 import { deflateRawSync } from 'node:zlib';
+import * as base64url from 'jose/base64url';
 import * as v from 'valibot';
 import { buildModel } from '../scenario/model/build';
 import { paramValue } from '../scenario/formats/checking';
@@ -51,7 +52,7 @@ export function linkToEnd(
   const checked = checkMoment(writeMoment(moment));
   if (!checked.ok) refuse(checked.problem);
   const bytes = Buffer.from(shortMoment(moment));
-  const packed = deflateRawSync(bytes).toString('base64url');
+  const packed = base64url.encode(deflateRawSync(bytes));
   if (bytes.length > UNPACKED_BYTES || packed.length > PACKED_CHARS)
     refuse(`its ${moment.scenario ? 'scenario and ' : ''}inputs are longer than the page reads.`);
   return addressOf(page, moment.lab, packed);

@@ -1,4 +1,5 @@
 /** What the readers of Mermaid's two notations return, and what they share. */
+import { characterEntities } from 'character-entities';
 import { LIMITS } from '../../scenario/formats/scenarios/schema';
 import { ARCHITECTURE_HEAD } from './sign';
 
@@ -73,13 +74,12 @@ export const FENCE = new RegExp(
   'my',
 );
 
-const ENTITIES = new Map(Object.entries({ quot: '"', amp: '&', lt: '<', gt: '>', nbsp: ' ' }));
-
 const ENTITY = /(?:&#?|#)(\w+);/g;
 
 function decoded(entity: string, name: string): string {
   const isCode = /^\d{1,6}$/.test(name) || (entity.startsWith('&#') && /^x[\da-f]{1,5}$/i.test(name));
-  return isCode ? String.fromCodePoint(Number(`0${name}`)) : (ENTITIES.get(name) ?? entity);
+  if (isCode) return String.fromCodePoint(Number(`0${name}`));
+  return Object.hasOwn(characterEntities, name) ? characterEntities[name].replace('\u00a0', ' ') : entity;
 }
 
 /** The title of the front matter. Between double quotes it has escapes; files of older releases have entities there. */

@@ -305,6 +305,11 @@ describe('writing', () => {
     await fc.assert(law, { seed: 1, numRuns: 200 });
   });
 
+  it('a label may use any name of HTML for a character', () => {
+    const { nodes } = read('flowchart LR\n  a[Caf&eacute; #hearts; #constructor;] --> db[(Orders)]').scenario;
+    expect(JSON.stringify(nodes)).toContain('Café ♥ #constructor;');
+  });
+
   it('the title of an older export is read with its entities', () => {
     expect(read(`---\ntitle: "Bob#39;s #35;39#59; #92;n"\n---\n${SHOP}`).scenario.title).toBe(
       "Bob's #39; \\n",

@@ -1,4 +1,5 @@
 /** Writes a chart as SVG, for files and for pages without scripts. */
+import { escapeXml } from '../text/escape-xml';
 import { widthOf } from '../text/text-width';
 import { pixelOf } from './time-axis';
 import type { Chart, Frame, Point, Series } from './chart';
@@ -9,17 +10,13 @@ import { layoutFigure, type SizedLabel } from './svg-layout';
 
 const CAMEL_CASE_ATTRIBUTES = ['patternUnits', 'patternTransform', 'textLength', 'lengthAdjust'];
 
-function escaped(text: string): string {
-  return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
-}
-
 function element(name: string, attributes: Attributes, content = ''): string {
   const written = Object.entries(attributes).flatMap(([key, value]) => {
     const attribute = CAMEL_CASE_ATTRIBUTES.includes(key)
       ? key
       : key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
     if (value === undefined) return [];
-    return ` ${attribute}="${typeof value === 'number' ? Number(value.toFixed(2)) : escaped(value)}"`;
+    return ` ${attribute}="${typeof value === 'number' ? Number(value.toFixed(2)) : escapeXml(value)}"`;
   });
   return `<${name}${written.join('')}${content === '' && name !== 'g' ? '/>' : `>${content}</${name}>`}`;
 }
@@ -63,7 +60,7 @@ function seriesSvg(chart: Chart, { range }: Frame, plot: Box, colour: ColourOf, 
 function labelSvg(label: SizedLabel, chartStyle: ChartStyle, colour: ColourOf): string {
   const paint = labelPaint(label, { ...chartStyle, fontSize: label.size }, colour);
   const length = { textLength: widthOf(label.text, label), lengthAdjust: 'spacingAndGlyphs' };
-  return element('text', { ...paint, ...length }, escaped(label.text));
+  return element('text', { ...paint, ...length }, escapeXml(label.text));
 }
 
 /** Renders a whole chart with its top left corner at 0, 0. Charts in the same file must have different ids. */

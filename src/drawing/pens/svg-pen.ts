@@ -1,20 +1,11 @@
 /** Implements the canvas drawing interface (`Pen`) by writing SVG, so the same code draws the screen and the file. */
 import type { Pen } from './pen';
+import { escapeXml } from '../text/escape-xml';
 import { widthOf } from '../text/text-width';
 
 /** A number in the file, with at most two decimal places. */
 function num(value: number): string {
   return String(Math.round(value * 100) / 100);
-}
-
-/** Escapes a text for XML. */
-export function escapeXml(text: string): string {
-  return text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;')
-    .replace(/[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu, '');
 }
 
 /** An opaque colour and its opacity as separate values, which old SVG readers need. */

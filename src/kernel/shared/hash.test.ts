@@ -41,15 +41,14 @@ describe('murmur3', () => {
 });
 
 describe('utf8', () => {
-  it('agrees with the platform’s encoder, lone surrogates included', async () => {
-    const encoder = new TextEncoder();
+  it('gives all bytes of short and long texts, lone surrogates included', async () => {
     await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
-        expect(utf8(text)).toEqual([...encoder.encode(text)]);
+        expect([...utf8(text)]).toEqual([...Buffer.from(text)]);
       }),
     );
-    for (const text of ['µs', 'naïve', '漢字', '🦊', '\ud83d', 'x\udc00y']) {
-      expect(utf8(text)).toEqual([...encoder.encode(text)]);
+    for (const text of ['µs', '🦊', '\ud83d', 'x\udc00y', '漢'.repeat(1365), '漢'.repeat(1366)]) {
+      expect([...utf8(text)]).toEqual([...Buffer.from(text)]);
     }
   });
 });

@@ -7,24 +7,20 @@ function rotateLeft(x: number, bits: number): number {
   return (x << bits) | (x >>> (32 - bits));
 }
 
-/** UTF-8 bytes of a text; unpaired surrogates become U+FFFD, as everywhere on the web. */
-export function utf8(text: string): number[] {
-  const bytes: number[] = [];
-  for (const char of text) {
-    let code = char.codePointAt(0) ?? 0;
-    if (code >= 0xd800 && code <= 0xdfff) code = 0xfffd;
-    if (code < 0x80) bytes.push(code);
-    else if (code < 0x800) bytes.push(0xc0 | (code >> 6), 0x80 | (code & 63));
-    else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
-    else
-      bytes.push(
-        0xf0 | (code >> 18),
-        0x80 | ((code >> 12) & 63),
-        0x80 | ((code >> 6) & 63),
-        0x80 | (code & 63),
-      );
-  }
-  return bytes;
+/** `TextEncoder` exists in browsers and in Node. The simulation layers load the types of neither. */
+declare class TextEncoder {
+  encode(text: string): Uint8Array;
+  encodeInto(text: string, bytes: Uint8Array): { written: number };
+}
+
+const encoder = new TextEncoder();
+/** For a short text, allocating a buffer takes several times as long as encoding it. */
+const reused = new Uint8Array(4096);
+
+/** UTF-8 bytes of a text, valid until the next call. Unpaired surrogates become U+FFFD. */
+export function utf8(text: string): Uint8Array {
+  if (3 * text.length > reused.length) return encoder.encode(text);
+  return reused.subarray(0, encoder.encodeInto(text, reused).written);
 }
 
 /** The finaliser of MurmurHash3 x86_32: spreads every bit of a 32-bit integer over all others. */

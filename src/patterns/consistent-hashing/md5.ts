@@ -22,9 +22,8 @@ function rotateLeft(x: number, bits: number): number {
 function wordsOf(text: string): Int32Array {
   const bytes = utf8(text);
   const words = new Int32Array(((bytes.length + 8) >> 6) * 16 + 16);
-  bytes.push(0x80);
-  for (const [i, byte] of bytes.entries()) words[i >> 2] |= byte << ((i & 3) * 8);
-  words[words.length - 2] = (bytes.length - 1) << 3;
+  for (const [i, byte] of [...bytes, 0x80].entries()) words[i >> 2] |= byte << ((i & 3) * 8);
+  words[words.length - 2] = bytes.length << 3;
   return words;
 }
 

@@ -1,5 +1,4 @@
 /** Signed tokens: issues and verifies JSON Web Tokens (HS256). Rules [TK1] … in `SPEC.md`. */
-export { encodeBytes } from './base64url';
 export { forgeToken, readToken, signToken } from './token';
 export type { Claims } from './token';
 export { ALL_CHECKS, verifyToken } from './verify';

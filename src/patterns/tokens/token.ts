@@ -1,8 +1,9 @@
 /** JSON Web Tokens that are signed with HMAC and SHA-256. */
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
+import * as base64url from 'jose/base64url';
 import { utf8 } from '../../kernel/shared/hash';
-import { decodeBytes, decodeJson, encodeBytes, encodeJson } from './base64url';
+import { decodeJson, encodeJson } from './json-part';
 
 export const ALGORITHM = 'HS256';
 
@@ -33,7 +34,7 @@ export type ReadToken = {
 
 /** [TK1] @param key in base64url */
 export function signatureOf(signed: string, key: string): string {
-  return encodeBytes(hmac(sha256, decodeBytes(key), Uint8Array.from(utf8(signed))));
+  return base64url.encode(hmac(sha256, base64url.decode(key), utf8(signed)));
 }
 
 /** [TK1] */

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { base64url, jwtVerify, SignJWT, UnsecuredJWT } from 'jose';
 import { describe, expect, it } from 'vitest';
-import { decodeBytes, decodeJson, encodeBytes, encodeJson } from './base64url';
+import { decodeJson, encodeJson } from './json-part';
 import {
   ALL_CHECKS,
   forgeToken,
@@ -62,11 +62,10 @@ describe('the format', () => {
     expect(good).toBe(await theirs.sign(base64url.decode(KEY)));
   });
 
-  it('encodes and decodes any bytes and any text', async () => {
+  it('encodes and decodes any text', async () => {
     await fc.assert(
-      fc.property(fc.uint8Array(), fc.string({ unit: 'grapheme' }), (bytes, text) => {
-        expect(encodeBytes(bytes)).toBe(base64url.encode(bytes));
-        expect(decodeBytes(encodeBytes(bytes))).toEqual(bytes);
+      fc.property(fc.string({ unit: 'grapheme' }), (text) => {
+        expect(encodeJson({ text })).toBe(Buffer.from(JSON.stringify({ text })).toString('base64url'));
         expect(decodeJson(encodeJson({ text }))).toEqual({ text });
       }),
     );

@@ -3,6 +3,7 @@
  * and outage, and a page for unknown addresses.
  */
 import type { Plugin } from 'vite';
+import { escapeXml } from '../../drawing/text/escape-xml.ts';
 import { loadCatalogue } from './load-catalogue.ts';
 import { siteAddress } from './site-address.ts';
 import { PREVIEW, rootFrom, storyPath } from './stories/content.ts';
@@ -11,11 +12,6 @@ const FRONT_PAGE = {
   title: 'Faultline',
   text: 'Break distributed systems on purpose: kill nodes, partition networks, spike traffic, and see what happens.',
 };
-
-/** Escapes a text for HTML. */
-function escaped(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
-}
 
 interface Preview {
   title: string;
@@ -57,11 +53,11 @@ function forwarding(to: string): string {
 
 /** A page that leads to another address, for users and for programs that draw previews of links. */
 function signpostPage({ title, text, root, labId, image }: Signpost): string {
-  const [heading, description, base] = [title, text, root].map(escaped);
+  const [heading, description, base] = [title, text, root].map(escapeXml);
   const to = labId === undefined ? base : `${base}#/${labId}`;
   const [story, words] = labId === undefined ? [`${base}stories/`, 'the stories'] : ['story/', 'its story'];
   const meta = metaOf({ title, text, image }).map((attributes) => {
-    const written = Object.entries(attributes).map(([name, value]) => `${name}="${escaped(value)}"`);
+    const written = Object.entries(attributes).map(([name, value]) => `${name}="${escapeXml(value)}"`);
     return `    <meta ${written.join(' ')} />\n`;
   });
   return `<!doctype html>

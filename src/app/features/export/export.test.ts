@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fileName } from './names';
-import { escapeXml, splitOpacity, SvgPen } from '../../../drawing/pens/svg-pen';
+import { splitOpacity, SvgPen } from '../../../drawing/pens/svg-pen';
+import { escapeXml } from '../../../drawing/text/escape-xml';
 import { paddedBoundsOf } from './topology';
 
 describe('names of files', () => {

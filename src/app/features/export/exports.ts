@@ -24,7 +24,8 @@ import { drawDetails } from './cards';
 import { drawMarks } from '../../../drawing/widgets/paint';
 import { fileName, joinFileName, type NameParts } from './names';
 import { saveBlob } from '../../../ui/save-file';
-import { escapeXml, SvgPen } from '../../../drawing/pens/svg-pen';
+import { SvgPen } from '../../../drawing/pens/svg-pen';
+import { escapeXml } from '../../../drawing/text/escape-xml';
 import { paddedBoundsOf } from './topology';
 import { traceCard } from './trace-card';
 

@@ -1,4 +1,5 @@
 /** Converts the HTTP request in the editor to a simulator input, and decodes and replaces its JWT. Pure. */
+import * as base64url from 'jose/base64url';
 
 /** The longest text that an input can have. */
 export const MAX_REQUEST_LENGTH = 200;
@@ -22,14 +23,8 @@ export interface Token {
 
 const TOKEN = /(?<=Bearer +)([\w-]*)\.([\w-]*)\.([\w-]*)/;
 
-function decodeBase64Url(part: string): string {
-  const binary = atob(part.replaceAll('-', '+').replaceAll('_', '/'));
-  return new TextDecoder().decode(Uint8Array.from(binary, (letter) => letter.charCodeAt(0)));
-}
-
-function encodeBase64Url(text: string): string {
-  const binary = String.fromCharCode(...new TextEncoder().encode(text));
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+function decodePart(part: string): string {
+  return new TextDecoder().decode(base64url.decode(part));
 }
 
 /** The bearer token in a message; null when there is none that can be decoded. */
@@ -37,13 +32,13 @@ export function findBearerToken(text: string): Token | null {
   const [found, header = '', claims = '', signature = ''] = TOKEN.exec(text) ?? [];
   // A length of 4n + 1 is not valid Base64: one character holds no whole byte.
   if (found === undefined || [header, claims].some(({ length }) => length % 4 === 1)) return null;
-  return { header: decodeBase64Url(header), claims: decodeBase64Url(claims), signature };
+  return { header: decodePart(header), claims: decodePart(claims), signature };
 }
 
 /** The message with another token. Nothing is signed again: the page has no key. */
 export function withToken(text: string, { header, claims, signature }: Token): string {
   return text.replace(
     TOKEN,
-    () => `${encodeBase64Url(header)}.${encodeBase64Url(claims)}.${signature.replace(/[^\w-]/g, '')}`,
+    () => `${base64url.encode(header)}.${base64url.encode(claims)}.${signature.replace(/[^\w-]/g, '')}`,
   );
 }

@@ -2,13 +2,13 @@
  * An auth service: issues a signed token for a password, validates tokens for gateways, and revokes them. Logins and
  * validations share its workers. Its key and its revocations are on disk.
  */
+import * as base64url from 'jose/base64url';
 import { counter, defineNode, int, onOff, real, US_PER_S } from '../../../kernel/index';
 import type { Context } from '../../../kernel/index';
 import { jsonObjectOf, jsonResponse, problemResponse, type HttpResponse } from '../../../patterns/edge/index';
 import {
   ALL_CHECKS,
   detectReuse,
-  encodeBytes,
   redeemRefreshToken,
   rotateRefreshToken,
   signToken,
@@ -63,7 +63,7 @@ const KEY_BYTES = 32;
 const NAME = /^[a-z0-9]{1,12}$/;
 
 function drawKey(ctx: AuthContext): string {
-  return encodeBytes(Array.from({ length: KEY_BYTES }, () => ctx.below('key', 256)));
+  return base64url.encode(Uint8Array.from({ length: KEY_BYTES }, () => ctx.below('key', 256)));
 }
 
 function durationUs(ctx: AuthContext, task: Task): number {

@@ -11,13 +11,9 @@ export const MOST_CODE_BYTES = 1_000_000;
 /** Each has its own memory of WebAssembly, and a browser gives a page only so many. */
 export const MOST_GUESTS = 32;
 
+declare const TextEncoder: new () => { encode: (text: string) => Uint8Array };
+
 /** Tells whether a text has more bytes in UTF-8. */
 export function isLongerThan(text: string, bytes: number): boolean {
-  if (text.length * 3 <= bytes) return false;
-  let sum = text.length;
-  for (let i = 0; i < text.length && sum <= bytes; i++) {
-    const unit = text.charCodeAt(i);
-    if (unit >= 0x80) sum += unit < 0x800 || (unit & 0xf800) === 0xd800 ? 1 : 2;
-  }
-  return sum > bytes;
+  return text.length * 3 > bytes && (text.length > bytes || new TextEncoder().encode(text).length > bytes);
 }

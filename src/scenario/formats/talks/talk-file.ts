@@ -1,4 +1,5 @@
 /** A talk as it travels in a file or a link: version 2 of the guide file. All its fields are checked. */
+import { utf8 } from '../../../kernel/shared/hash';
 import * as v from 'valibot';
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { Checked } from '../../../patterns/reading/checked';
@@ -198,7 +199,7 @@ export function checkTalk(content: unknown, whereabouts = NOWHERE): Checked<Talk
   if (!current.ok) return refuse(withPlace(current.problem, whereabouts(['version'])));
   const result = v.safeParse(talkForm, current.value, { abortEarly: true });
   if (!result.success) return refuse(describeIssue(result.issues[0], 'talk', whereabouts));
-  const bytes = utf8Length(JSON.stringify(content));
+  const bytes = utf8(JSON.stringify(content)).length;
   if (bytes > TALK_LIMITS.bytes)
     return refuse(
       `The talk has ${Math.ceil(bytes / 1000)} kB, and may have at most ${TALK_LIMITS.bytes / 1000} kB.`,
@@ -213,10 +214,6 @@ export function checkTalk(content: unknown, whereabouts = NOWHERE): Checked<Talk
     slides.push(slide.value);
   }
   return { ok: true, value: { title: result.output.title, slides } };
-}
-
-function utf8Length(text: string): number {
-  return encodeURIComponent(text).replace(/%../g, '%').length;
 }
 
 function checkSlide(

@@ -1,5 +1,6 @@
 /** All files of the story pages. Pure. */
 import type { ReactElement } from 'react';
+import { escapeXml } from '../../../drawing/text/escape-xml';
 import { termFinder } from '../../../scenario/lab/glossary';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
 import {
@@ -60,8 +61,7 @@ export function storyFiles(content: Content): Files {
 /** A sitemap may only have absolute addresses, and crawlers read `robots.txt` only at the root of a host. */
 function forCrawlers(site: string | null, paths: readonly string[]): Files {
   if (site === null) return new Map();
-  const escaped = site.replaceAll('&', '&amp;').replaceAll("'", '&apos;');
-  const urls = paths.map((path) => `  <url><loc>${escaped}${path}</loc></url>\n`);
+  const urls = paths.map((path) => `  <url><loc>${escapeXml(site + path)}</loc></url>\n`);
   const sitemap = `<?xml version="1.0" encoding="UTF-8"?>
 <urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
 ${urls.join('')}</urlset>
