@@ -165,7 +165,7 @@ test('what is seen can be taken away: pictures, a log, a table', async ({ page }
   expect(found.length).toBe(Math.floor(lines.length / 2));
   expect(found.length).toBeGreaterThan(20);
   const metrics = await take(shell.save('Save data', 'Metrics as CSV'));
-  expect(metrics.text).toMatch(/^time \(s\),/);
+  expect(metrics.text).toMatch(/^"time \(s\)",/);
   expect(metrics.text.split('\r\n').length).toBeGreaterThan(10);
 });
 

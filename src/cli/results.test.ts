@@ -32,7 +32,7 @@ describe('a class on the command line', () => {
     const { code, out, err } = await sim('results', mail, guide);
     expect(out).toMatch(/^007 .* 1 of 1 +\+ met: 0 requests failed \(clients.retry = true\)$/m);
     expect([code, err]).toEqual([1, expect.stringContaining('line 2, at “Bo:”')]);
-    expect((await sim('results', mail, guide, '--csv')).out).toContain(`\r\n"'007",2001-09-`);
+    expect((await sim('results', mail, guide, '--csv')).out).toContain(`\r\n"'007","2001-09-`);
     expect((await sim('results', fileOf('none.txt', 'Hello'))).code).toBe(2);
   });
 

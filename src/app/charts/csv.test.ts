@@ -18,7 +18,7 @@ describe('points as CSV', () => {
       [2.5, 95],
     ]);
     expect(csvOf('ms', [p50, p99], RANGE)).toBe(
-      'time (s),p50 (ms),p99 (ms)\r\n1,10,90\r\n2,11,\r\n2.5,,95\r\n',
+      '"time (s)","p50 (ms)","p99 (ms)"\r\n1,10,90\r\n2,11,\r\n2.5,,95\r\n',
     );
   });
 
@@ -33,7 +33,7 @@ describe('points as CSV', () => {
       ],
       RANGE,
     );
-    expect(text).toBe('time (s),a\r\n1,unknown\r\n2,0\r\n');
+    expect(text).toBe('"time (s)","a"\r\n1,"unknown"\r\n2,0\r\n');
   });
 
   it('are those that are shown, in the order of time', () => {
@@ -43,12 +43,12 @@ describe('points as CSV', () => {
       [3.5, 4],
     ]);
     const late = line('b', [[2, 2]]);
-    expect(csvOf('', [wide, late], RANGE)).toBe('time (s),a,b\r\n2,,2\r\n3,3,\r\n');
+    expect(csvOf('', [wide, late], RANGE)).toBe('"time (s)","a","b"\r\n2,,2\r\n3,3,\r\n');
   });
 
   it('quote what would break a field, and disarm what would be a formula', () => {
     expect(csvOf('', [line('a,b', []), line('say "x"', []), line('=1+1', [])], RANGE)).toBe(
-      `time (s),"a,b","say ""x""",'=1+1\r\n`,
+      `"time (s)","a,b","say ""x""","'=1+1"\r\n`,
     );
   });
 });

@@ -1,6 +1,7 @@
 /** The points of a chart as comma-separated values. */
 import type { Chart } from '../../drawing/charts/chart';
 import type { Range } from '../../drawing/charts/time-axis';
+import { csvText } from '../../scenario/formats/csv';
 
 /**
  * The values with one row per time and one column per line. A field is empty where a line has no point, and says
@@ -16,18 +17,6 @@ export function csvOf(unit: string, lines: Chart['table']['columns'], range: Ran
     .filter((t) => t >= from && t <= to)
     .sort((a, b) => a - b);
   const head = ['time (s)', ...lines.map(({ title }) => (unit === '' ? title : `${title} (${unit})`))];
-  const rows = times.map((t) => [String(t), ...columns.map((column) => String(column.get(t) ?? ''))]);
+  const rows = times.map((t) => [t, ...columns.map((column) => column.get(t) ?? '')]);
   return csvText([head, ...rows]);
-}
-
-/** Rows of fields as comma-separated values. */
-export function csvText(rows: readonly (readonly string[])[]): string {
-  return rows.map((row) => `${row.map(escapeField).join(',')}\r\n`).join('');
-}
-
-/** Escapes a CSV field. Text that a spreadsheet would interpret as a formula gets a leading apostrophe. */
-function escapeField(text: string): string {
-  const formula = /^[=+\-@\t\r]/.test(text) && !Number.isFinite(Number(text));
-  const safe = formula ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

@@ -1,4 +1,5 @@
 /** The judged results of a class as a table by student and question, and as CSV. Pure. */
+import { csvText, type CsvField } from '../csv';
 import { triedWords, type Guide, type OnCall, type Stop } from '../guides/guide';
 import { ENDING, judgedWords, knobWords, type Judged, type Rights } from '../guides/guide-goal';
 import { dateWords, oneLine, type Work } from './guide-result';
@@ -223,14 +224,12 @@ function remarksOf(rows: readonly Row[], copies: readonly string[]): string[] {
 const NO_TEXT =
   /^[^\p{L}]|^(true|false|wahr|falsch|vrai|faux)$|^(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}*[\s.,/-]*\d/iu;
 
-/** An apostrophe keeps a text a text, also where semicolons separate the fields. */
-function field(value: string | number): string {
-  if (typeof value === 'number' || value === '') return String(value);
-  const text = (NO_TEXT.test(value) ? `'${value}` : value).replace(/;(?=[\s"]*[=+@-])/g, ";'");
-  return `"${text.replaceAll('"', '""')}"`;
+/** An apostrophe keeps what a student or teacher has written a text. */
+function asText(value: CsvField): CsvField {
+  return typeof value === 'string' && NO_TEXT.test(value) ? `'${value}` : value;
 }
 
-function csvLines({ title, columns, rows }: ClassTable): string[] {
+function csvRows({ title, columns, rows }: ClassTable): CsvField[][] {
   const head = columns.flatMap(({ kind, label, says }) => [
     `${label}: ${says}`,
     ...(kind === 'Task' ? [] : [`${label}, ${kind === 'Goal' ? 'verdict' : 'answer'}`]),
@@ -246,15 +245,12 @@ function csvLines({ title, columns, rows }: ClassTable): string[] {
       ];
     });
     const rest = [isReplaced ? 'no' : 'yes', points, columns.length, ...marks, title, place];
-    return [field(name), atSec === null ? '' : dateWords(atSec), ...rest.map(field)].join();
+    return [asText(name), atSec === null ? '' : dateWords(atSec), ...rest.map(asText)];
   });
-  return [
-    ['Name', 'Date', 'Counts', 'Points', 'Of', ...head, 'Guide', 'Found in'].map(field).join(),
-    ...lines,
-  ];
+  return [['Name', 'Date', 'Counts', 'Points', 'Of', ...head, 'Guide', 'Found in'].map(asText), ...lines];
 }
 
 /** A row for each result, and an empty line between guides. The mark at the start tells Excel that it is UTF-8. */
 export function csvOfTables(tables: readonly ClassTable[]): string {
-  return `\ufeff${tables.map((table) => `${csvLines(table).join('\r\n')}\r\n`).join('\r\n')}`;
+  return `\ufeff${tables.map((table) => csvText(csvRows(table))).join('\r\n')}`;
 }
