@@ -3,38 +3,33 @@ import { fstatSync, openSync, readSync } from 'node:fs';
 import { UsageError } from '../library/usage-error';
 import { ShardMerger, parseShardLine, untaggedLine } from '../run/sweep/shards';
 import { readJson } from '../patterns/reading/json';
-import { readText } from '../patterns/reading/text';
+import { createTextReader } from '../patterns/reading/text';
 
-/** The place of a line: its open file, and the position of its first byte. */
+interface Line {
+  /** From 1. */
+  number: number;
+  text: string;
+}
+
+/** Where a line is: in words, and for reading it again. */
 interface Place {
   name: string;
-  file: LineFile;
-  at: number;
-  bytes: number;
+  number: number;
+  readLine: (number: number) => string;
 }
 
-/** The encoding of a file. Windows saves the output of programs in UTF-16. */
-interface LineFile {
-  file: number;
-  /** The end of a line, and the byte-order mark, which a line needs to be read alone. */
-  end: Buffer;
-  mark: Buffer;
-}
-
-const CHUNK_BYTES = 1 << 20;
+const CHUNK_BYTES = 1 << 16;
 /** Far above the line of any run. A file without line ends is refused here, and not read to its end. */
 const LONGEST_LINE_MIB = 16;
-const WIDE: readonly Omit<LineFile, 'file'>[] = [
-  { mark: Buffer.from([0xff, 0xfe]), end: Buffer.from([10, 0]) },
-  { mark: Buffer.from([0xfe, 0xff]), end: Buffer.from([0, 10]) },
-];
-const PLAIN: Omit<LineFile, 'file'> = { mark: Buffer.alloc(0), end: Buffer.from([10]) };
 
 /** Reads all files twice: once to check the lines and once to print them. So they need not fit into memory. */
 export function mergeFiles(paths: readonly string[]): void {
   const joining = new ShardMerger<Place>();
   for (const path of paths) {
-    for (const { text, place } of linesOf(path)) {
+    const file = open(path);
+    const readLine = createLineReader(linesOf(file, path));
+    for (const { number, text } of linesOf(file, path)) {
+      const place = { name: `line ${number} of ${path}`, number, readLine };
       const line = parseShardLine(text);
       const problem = (line ? null : jsonProblem(text, place)) ?? joining.record(line, place);
       if (problem !== null) throw new UsageError(problem);
@@ -42,9 +37,9 @@ export function mergeFiles(paths: readonly string[]): void {
   }
   const problem = joining.missingRunsError();
   if (problem !== null) throw new UsageError(problem);
-  for (const place of joining.locations()) {
-    const line = parseShardLine(read(place));
-    if (!line) throw new UsageError(`A line was changed while it was read: ${place.name}.`);
+  for (const { name, number, readLine } of joining.locations()) {
+    const line = parseShardLine(readLine(number));
+    if (!line) throw new UsageError(`A line was changed while it was read: ${name}.`);
     process.stdout.write(`${untaggedLine(line)}\n`);
   }
 }
@@ -55,68 +50,56 @@ function jsonProblem(text: string, { name }: Place): string | null {
   return read.ok ? null : `A line is not JSON: ${name} (${read.problem.replaceAll('line 1, ', '')}).`;
 }
 
-/** The lines of a file that are not empty. */
-function* linesOf(path: string): Generator<{ text: string; place: Place }> {
-  const file = open(path);
+/** The lines of a file that are not empty, without the white space around them. */
+function* linesOf(file: number, path: string): Generator<Line, void> {
+  const decode = createTextReader();
+  const chunk = new Uint8Array(CHUNK_BYTES);
+  let position = 0;
   let number = 0;
-  let at = 0;
-  let rest = Buffer.alloc(0);
-  const lineUpTo = (end: number): { text: string; place: Place } => {
-    const place = { name: `line ${++number} of ${path}`, file, at, bytes: end };
-    return { text: textOf(file, rest.subarray(0, end)), place };
-  };
-  for (;;) {
-    const chunk = Buffer.alloc(CHUNK_BYTES);
-    const got = readSync(file.file, chunk, 0, CHUNK_BYTES, at + rest.length);
-    rest = Buffer.concat([rest, chunk.subarray(0, got)]);
-    for (let end = endIn(file, rest); end >= 0; end = endIn(file, rest)) {
-      const line = lineUpTo(end);
-      if (line.text !== '') yield line;
-      at += end + file.end.length;
-      rest = rest.subarray(end + file.end.length);
+  let rest = '';
+  let length: number;
+  do {
+    length = readSync(file, chunk, { position });
+    position += length;
+    const read = decode(chunk.subarray(0, length), { stream: length > 0 });
+    if (!read.ok) throw new UsageError(`${path} was not merged: ${read.problem}.`);
+    const lines = read.value.split('\n');
+    lines[0] = rest + lines[0];
+    rest = length > 0 ? (lines.pop() ?? '') : '';
+    for (const line of lines) {
+      number++;
+      if (line.trim() !== '') yield { number, text: line.trim() };
     }
-    if (rest.length > LONGEST_LINE_MIB * CHUNK_BYTES) {
+    if (rest.length > LONGEST_LINE_MIB << 20) {
       throw new UsageError(
         `Line ${number + 1} of ${path} is longer than ${LONGEST_LINE_MIB} MiB: merge needs the lines of sweep --json.`,
       );
     }
-    if (got > 0) continue;
-    const last = lineUpTo(rest.length);
-    if (last.text !== '') yield last;
-    return;
-  }
+  } while (length > 0);
 }
 
-/** The position of the end of the first line; −1 when there is none yet. */
-function endIn({ end }: LineFile, bytes: Buffer): number {
-  let at = bytes.indexOf(end);
-  // In UTF-16, the bytes of two neighbouring characters together can look like a line end.
-  while (at >= 0 && at % end.length > 0) at = bytes.indexOf(end, at + 1);
-  return at;
+/** Gives each line once, by its number. A shard prints its runs in order, so lines seldom wait in memory. */
+function createLineReader(lines: Generator<Line, void>): Place['readLine'] {
+  const waiting = new Map<number, string>();
+  return (number) => {
+    while (!waiting.has(number)) {
+      const next = lines.next();
+      if (next.done === true) break;
+      waiting.set(next.value.number, next.value.text);
+    }
+    const text = waiting.get(number) ?? '';
+    waiting.delete(number);
+    return text;
+  };
 }
 
-/** A line without the white space around it. */
-function textOf({ mark }: LineFile, line: Buffer): string {
-  const hasMark = line.subarray(0, mark.length).equals(mark);
-  const read = readText(hasMark ? line : Buffer.concat([mark, line]));
-  return read.ok ? read.value.text.trim() : read.problem;
-}
-
-function open(path: string): LineFile {
+function open(path: string): number {
   try {
     const file = openSync(path, 'r');
-    const start = Buffer.alloc(2);
-    readSync(file, start, 0, start.length, 0);
     // A pipe or another source that is not a file cannot be read a second time.
-    if (fstatSync(file).isFile()) return { file, ...(WIDE.find(({ mark }) => mark.equals(start)) ?? PLAIN) };
+    if (fstatSync(file).isFile()) return file;
   } catch {
     // The sentence is the same.
   }
   throw new UsageError(`The file ${path} cannot be read.`);
-}
-
-function read({ file, at, bytes }: Place): string {
-  const buffer = Buffer.alloc(bytes);
-  readSync(file.file, buffer, 0, bytes, at);
-  return textOf(file, buffer);
 }

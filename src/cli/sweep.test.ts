@@ -119,6 +119,13 @@ describe('merge', async () => {
     expect((await sim('merge', ...files)).out).toBe((await sim(...few)).out);
   });
 
+  it('takes the lines in any order, and across the chunks in which it reads', async () => {
+    const lines = shards.flatMap((path) => readFileSync(path, 'utf8').trimEnd().split('\n')).reverse();
+    // An ideographic space has three bytes, so some chunks end within one.
+    const joined = fileOf('joined.jsonl', lines.join(`${'\u3000'.repeat(10_000)}\n`));
+    expect(await sim('merge', joined)).toEqual(whole);
+  });
+
   it('takes what Windows saves of the output', async () => {
     const [first, second, third] = shards.map((path) => readFileSync(path, 'utf8'));
     const saved = [
@@ -136,6 +143,7 @@ describe('merge', async () => {
     );
     const plain = fileOf('plain.jsonl', whole.out);
     const cut = fileOf('cut.jsonl', '{"a"');
+    const old = fileOf('old.jsonl', Buffer.from('{"a":"ä"}', 'latin1'));
     const nowhere = join(folder, 'nowhere.jsonl');
     const cases: [string[], string][] = [
       [[shards[0], shards[2]], 'Of 18 runs 6 are missing, all from shard 2/3.'],
@@ -148,6 +156,10 @@ describe('merge', async () => {
       [
         [cut],
         `A line is not JSON: line 1 of ${cut} (column 5: it is cut off: the { of column 1 is still open).`,
+      ],
+      [
+        [old],
+        `${old} was not merged: it is not text in UTF-8, or in UTF-16 with a byte order mark: save it as UTF-8 (a spreadsheet as “CSV UTF-8”), and unpack an archive first.`,
       ],
       [[nowhere], `The file ${nowhere} cannot be read.`],
       [[folder], `The file ${folder} cannot be read.`],

@@ -7,6 +7,7 @@ it.each([
   ['#/raft/embed/dark/speed-0.5/m/1.abc', ['embed', 'dark', 'speed-0.5'], '/raft/m/1.abc'],
   ['#/raft/embed/code/paused/m/1.abc', ['embed', 'code', 'paused'], '/raft/m/1.abc'],
   ['#%2Fraft%2Fembed', ['embed'], '/raft'],
+  ['#&sol;raft&amp;#x2F;em&shy;bed%252Fm/1.a%E2%80%8Bb\\_c', ['embed'], '/raft/m/1.ab_c'],
   ['#/raft/embedded', [], '/raft/embedded'],
 ])('%s has a form and a path', (fragment, form, path) => {
   expect([displayModeOf(fragment), pathOf(fragment)]).toEqual([form, path]);

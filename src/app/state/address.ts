@@ -2,22 +2,14 @@
  * Parses the fragment of the page's URL. It repairs links that chat, mail and document programs have escaped, broken
  * into lines, or joined with other text. Pure.
  */
+import { unescapeLink } from '../../scenario/formats/links/unescape';
 import { COMPARE_PATH } from '../../scenario/lab/compare-path';
-
-/** An address may be escaped several times: `%252F`. */
-const MAX_ESCAPE_DEPTH = 5;
 
 /**
  * Invisible characters, and characters that Markdown and mail put into long words: a backslash, an equals sign at the
  * end of a line.
  */
 const IGNORED_CHARS = /[\s\p{C}\p{Z}\p{Default_Ignorable_Code_Point}\u2800\\=]/gu;
-
-/** Characters that programs replace by their HTML names: invisible ones, and the `&` with which the names begin. */
-const HTML_ENTITIES = new Map([
-  ['amp', '&'],
-  ...['nbsp', 'shy', 'zwj', 'zwnj', 'ZeroWidthSpace'].map((name) => [name, ''] as const),
-]);
 
 /** The path segments after the lab that choose a display mode and its options: `/embed/dark/paused`. */
 const DISPLAY_MODE = new RegExp(
@@ -44,31 +36,8 @@ export function withDisplayMode(address: string, mode: readonly string[]): strin
 
 function splitFragment(fragment: string): [lab: string, rest: string] {
   const [, lab = '', rest = ''] =
-    /^#?\/*((?:(?:code|outages)\/)?[\w-]*)(\/.*)?/s.exec(normalize(fragment)) ?? [];
+    /^#?\/*((?:(?:code|outages)\/)?[\w-]*)(\/.*)?/s.exec(unescapeLink(fragment, IGNORED_CHARS)) ?? [];
   return [lab, rest];
-}
-
-function normalize(text: string): string {
-  let before = text.replace(IGNORED_CHARS, '');
-  for (let times = 0; times < MAX_ESCAPE_DEPTH; times++) {
-    const after = decodeOnce(before).replace(IGNORED_CHARS, '');
-    if (after === before) break;
-    before = after;
-  }
-  return before;
-}
-
-function decodeOnce(text: string): string {
-  return text
-    .replace(/(?:%[0-9a-f]{2})+/gi, (bytes) => {
-      const codes = bytes.slice(1).split('%');
-      return new TextDecoder().decode(Uint8Array.from(codes, (code) => parseInt(code, 16)));
-    })
-    .replace(/&#(?:(\d{1,7})|x([0-9a-f]{1,6}));/gi, (_, decimal?: string, hex = '') => {
-      const code = decimal === undefined ? parseInt(hex as string, 16) : Number(decimal);
-      return code <= 0x10ffff ? String.fromCodePoint(code) : '';
-    })
-    .replace(/&(\w+);/g, (one, name: string) => HTML_ENTITIES.get(name) ?? one);
 }
 
 /** Tells whether the fragment is that of a talk across labs. */

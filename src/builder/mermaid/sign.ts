@@ -27,5 +27,5 @@ export function isMermaid(text: string): boolean {
 export function mermaidIn(bytes: Uint8Array): string | null {
   const read = readText(bytes);
   // A scenario may have a diagram in a comment.
-  return read.ok && isMermaid(read.value.text) && !readJson(read.value.text).ok ? read.value.text : null;
+  return read.ok && isMermaid(read.value) && !readJson(read.value).ok ? read.value : null;
 }

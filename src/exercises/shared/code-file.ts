@@ -1,7 +1,7 @@
 /** Reads a file of code, whatever program has saved it. */
 import { isLongerThan, MOST_CODE_BYTES } from '../../nodes/own-code/guest/program';
 import type { Checked } from '../../patterns/reading/checked';
-import { placeIn, readText } from '../../patterns/reading/text';
+import { readText } from '../../patterns/reading/text';
 import type { Program } from '../../scenario/system/types';
 
 /** Tells whether a file is JavaScript or TypeScript by its name. */
@@ -19,11 +19,7 @@ function programIn(name: string, bytes: Uint8Array): Checked<Program> {
   if (/\.(py|go|rs|rb|java|kt|clj|c|cpp|cs|exs?|json)$/i.test(name))
     return { ok: false, problem: 'a node is a file of JavaScript or TypeScript' };
   const read = readText(bytes);
-  if (!read.ok) return read;
-  const { text, foreignAt } = read.value;
-  if (foreignAt >= 0)
-    return { ok: false, problem: `it is not UTF-8 (${placeIn(text, foreignAt)}): save it as UTF-8` };
-  return programOf(text, languageOf(name, text));
+  return read.ok ? programOf(read.value, languageOf(name, read.value)) : read;
 }
 
 /** By the ending of a file, or else by the program that its first line names. */

@@ -32,7 +32,7 @@ interface Esbuild {
 /** Bundlers read only UTF-8. Null leaves the file to them. */
 function textOf(path: string): string | null {
   const read = isCodeFile(path) && !path.includes('\0') ? readText(readFileSync(path)) : null;
-  return read?.ok ? read.value.text : null;
+  return read?.ok ? read.value : null;
 }
 
 /** Bundlers know neither the modules of the guest nor Deno's addresses and import maps. */

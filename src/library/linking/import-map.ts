@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { readJson } from '../../patterns/reading/json';
+import { readText } from '../../patterns/reading/text';
 import { foldersFrom } from './resolve';
 
 type Table = Record<string, unknown>;
@@ -37,7 +38,8 @@ export function importMapFor(entry: string): ImportMap {
   const tables: { table: Table; folder: string; scope: string }[] = [];
   let problem: string | undefined;
   const add = (file: string, mayRefer: boolean): void => {
-    const read = existsSync(file) ? readJson(readFileSync(file, 'utf8')) : null;
+    const text = existsSync(file) ? readText(readFileSync(file)) : null;
+    const read = text?.ok ? readJson(text.value) : text;
     if (!read?.ok) {
       problem ??= `${relative(dirname(entry), file)} cannot be read: ${read?.problem ?? 'there is no such file'}`;
       return;

@@ -57,9 +57,9 @@ await $load(0).done;`;
 function programAt(file: string, name: string): Program {
   const read = readText(readFileSync(file));
   if (!read.ok) throw new NotLinked(`it imports ${name}, and ${read.problem}`);
-  const source = normalized(read.value.text);
+  const source = normalized(read.value);
   if (file.endsWith('.json')) return { language: 'js', source: `module.exports = ${source}` };
-  return { language: languageOf(file, read.value.text), source };
+  return { language: languageOf(file, read.value), source };
 }
 
 function missing(id: string, { file, code }: Part, name: string, map: ImportMap): NotLinked {

@@ -1,6 +1,7 @@
 /** Finds the file of an import, as Node and bundlers do. A node is more like a browser than like Node. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { readText } from '../../patterns/reading/text';
 
 type Target = string | null | Target[] | { [key: string]: Target };
 
@@ -18,7 +19,8 @@ const isFile = (path: string): boolean => existsSync(path) && statSync(path).isF
 
 function manifestIn(folder: string): Manifest {
   try {
-    return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
+    const text = readText(readFileSync(join(folder, 'package.json')));
+    return text.ok ? (JSON.parse(text.value) as Manifest) : {};
   } catch {
     return {};
   }

@@ -1,56 +1,61 @@
 // @quick
 import * as fc from 'fast-check';
+import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { placeIn, readText } from './text';
-
-function textOf(bytes: Uint8Array): string {
-  const read = readText(bytes);
-  if (!read.ok) throw new Error(read.problem);
-  return read.value.text;
-}
+import { createTextReader, placeIn, readText } from './text';
 
 /** A text in UTF-16, with the byte order of Windows or the reverse one. */
 const little = (text: string): Buffer => Buffer.from(text, 'utf16le');
 const big = (text: string): Buffer => little(text).swap16();
 
+const texts = fc
+  .string({ unit: 'grapheme', minLength: 1, maxLength: 60 })
+  .filter((text) => !/[\0\uFEFF]/.test(text));
+
+function savedForms(text: string): Buffer[] {
+  const marked = `\uFEFF${text}`;
+  return [Buffer.from(text), Buffer.from(marked), little(marked), big(marked)];
+}
+
 describe('bytes', () => {
-  it('are the text that was saved, in UTF-8 and UTF-16, with a mark and without', async () => {
-    const texts = fc
-      .string({ unit: 'grapheme', minLength: 1, maxLength: 60 })
-      .filter((text) => !/[\0\uFEFF]/.test(text));
+  it('are the text that was saved, in UTF-8 and in UTF-16 with its mark', async () => {
     await fc.assert(
       fc.property(texts, (text) => {
-        const marked = `\uFEFF${text}`;
-        for (const bytes of [Buffer.from(text), Buffer.from(marked), little(marked), big(marked)])
-          expect(textOf(bytes)).toBe(text);
+        for (const bytes of savedForms(text)) expect(readText(bytes)).toEqual({ ok: true, value: text });
       }),
       { seed: 1 },
     );
-    // Without a byte order mark, UTF-16 is recognised by the characters that every file has.
-    for (const text of ['{ "title": "Ночь" }', 'alpha\nbeta\n', '名前\nkey\n名前\nkey\n'])
-      expect([little(text), big(text)].map(textOf)).toEqual([text, text]);
   });
 
-  it('of which a few are no UTF-8 are read all the same, and it is said where', () => {
-    const spoiled = Buffer.concat([Buffer.from('Größe\n'), Buffer.from([0xff]), Buffer.from('x')]);
-    expect(readText(spoiled)).toEqual({ ok: true, value: { text: 'Größe\n\uFFFDx', foreignAt: 6 } });
-    expect(readText(Buffer.from('Größe', 'latin1'))).toEqual({
-      ok: true,
-      value: { text: 'Größe', foreignAt: 2 },
-    });
+  it('give the same text in two pieces, also if the first ends within a character', async () => {
+    await fc.assert(
+      fc.property(texts, fc.integer({ min: 2, max: 100 }), (text, end) => {
+        for (const bytes of savedForms(text)) {
+          const decode = createTextReader();
+          const pieces = [decode(bytes.subarray(0, end), { stream: true }), decode(bytes.subarray(end))];
+          expect(pieces.map((piece) => (piece.ok ? piece.value : piece.problem)).join('')).toBe(text);
+        }
+      }),
+      { seed: 1 },
+    );
   });
 
-  it('that a program has padded with zeros are still UTF-8', () => {
-    expect(textOf(Buffer.from('alpha, beta, gamma\0\n'))).toBe('alpha, beta, gamma\0\n');
+  it('may hold the replacement character', () => {
+    expect(readText(Buffer.from('a\uFFFD'))).toEqual({ ok: true, value: 'a\uFFFD' });
   });
 
   it.each([
-    [[0x1f, 0x8b, 8], 'it is packed by gzip: unpack it first'],
-    [[0x50, 0x4b, 3, 4], 'it is a zip archive or an Excel workbook: unpack it, or save the sheet as CSV'],
-    [[0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0], 'it is saved as UTF-32: save it as UTF-8'],
-    [[0, 0, 0, 0, 1, 2], 'it is no text'],
-  ])('that are no text are called what they are: %j', (bytes, problem) => {
-    expect(readText(Uint8Array.from(bytes))).toEqual({ ok: false, problem });
+    ['Latin-1', Buffer.from('Größe', 'latin1')],
+    ['UTF-8 with one bad byte', Buffer.concat([Buffer.from('Größe\n'), Buffer.from([0xff])])],
+    ['UTF-8 that is cut within a character', Buffer.from('Grö').subarray(0, -1)],
+    ['UTF-16 without a mark', little('alpha\nbeta\n')],
+    ['UTF-16 without a mark, the other way round', big('alpha\nbeta\n')],
+    ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0])],
+    ['gzip', gzipSync('alpha')],
+    ['zip', Buffer.from([0x50, 0x4b, 3, 4, 20, 0])],
+  ])('in %s are refused with the cause and the remedy', (_, bytes) => {
+    const read = readText(bytes);
+    expect(read.ok || read.problem).toMatch(/^it is not text in UTF-8, .*: save it as UTF-8/);
   });
 });
 

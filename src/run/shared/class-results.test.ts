@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../labs/load-balancing/lab';
 import { csvOfTables, tableOf } from '../../scenario/formats/results/class-table';
@@ -61,12 +62,36 @@ async function tableFor(text: string) {
 const wrap = (text: string, width: number, between: string): string =>
   (text.match(new RegExp(`.{1,${width}}`, 'gs')) ?? []).join(between);
 
+const base64Of = (bytes: Buffer): string => wrap(bytes.toString('base64'), 76, '\r\n');
+
+/** A saved mail with a picture, and one part of text. */
+function mailWith(type: string, encoding: string, body: string): string {
+  return [
+    'From: al@example.org\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed;\r\n boundary="b"\r\n',
+    `--b\r\nContent-Type: image/png\r\nContent-Transfer-Encoding: base64\r\n\r\n${base64Of(Buffer.from('#/raft'))}`,
+    `--b\r\nContent-Type: ${type}\r\nContent-Transfer-Encoding: ${encoding}\r\n\r\n${body}`,
+    '--b--',
+  ].join('\r\n');
+}
+
 const FORMS: Record<string, (link: string) => string> = {
   'a sentence': (link) => `Here (${link}), thanks.`,
   'a quoted mail': (link) => `> > ${wrap(link, 61, '\r\n> > ')}\r\n> no more`,
   'quoted-printable': (link) => wrap(`<a href=3D"${link}">mine</a>`.replaceAll('.', '=2E'), 73, '=\r\n'),
   base64: (link) =>
     `Content-Type: text/plain\nContent-Transfer-Encoding: base64\n\n${wrap(Buffer.from(`Hi\n${link}`).toString('base64'), 76, '\n')}\n`,
+  'a mail in HTML': (link) =>
+    mailWith('text/html', 'quoted-printable', wrap(`<a href=3D"${link}">mine</a>`, 73, '=\r\n')),
+  'a mail in UTF-16': (link) =>
+    mailWith('text/plain;\r\n charset=utf-16le', 'base64', base64Of(Buffer.from(link, 'utf16le'))),
+  'an attachment': (link) =>
+    mailWith(
+      'text/csv\r\nContent-Disposition: attachment',
+      'BASE64',
+      base64Of(Buffer.from(`Zoë;${link}`, 'latin1')),
+    ),
+  'named entities': (link) =>
+    wrap(link.replaceAll('/', '&sol;').replaceAll('_', '&UnderBar;'), 50, '\n&gt; '),
   Markdown: (link) => `[${link.slice(0, 90)}…](${link.replaceAll('_', '\\_')})`,
   HTML: (link) => `<a href="${link}">${wrap(link, 40, '<wbr>').replaceAll('/', '&#x2F;')}</a>`,
   'two redirects': (link) =>
@@ -87,6 +112,37 @@ describe('the results of a class', () => {
   it.each(Object.keys(FORMS))('are read from %s', async (form) => {
     const text = [FORMS[form](await linkOf('Zoë 王')), await linkOf('Bo')].join('\n');
     expect(await read(text)).toMatchObject({ names: ['Zoë 王', 'Bo'], unread: [] });
+  });
+
+  it('are all read from any sequence of these forms, with any line ends and in any encoding', async () => {
+    const forms = fc.array(fc.constantFrom(...Object.keys(FORMS)), { maxLength: 5 });
+    const lineEnds = fc.constantFrom('\n', '\r\n', '\r');
+    const encodings = fc.constantFrom('utf8', 'utf16le');
+    await fc.assert(
+      fc.asyncProperty(forms, lineEnds, encodings, async (chosen, lineEnd, encoding) => {
+        const names = chosen.map((_, i) => `Student ${i}`);
+        const sent = await Promise.all(chosen.map(async (form, i) => FORMS[form](await linkOf(names[i]))));
+        const text = [...sent, await linkOf('Bo')].join('\n').replace(/\r?\n/g, lineEnd);
+        const bytes = Buffer.from(`\ufeff${text}`, encoding);
+        expect(await read({ name: 'inbox', bytes })).toMatchObject({ names: [...names, 'Bo'], unread: [] });
+      }),
+      { seed: 1, numRuns: 60 },
+    );
+  });
+
+  it('name the sender of a damaged link in the character set of the mail', async () => {
+    const body = `Hello\r\nZo=EB: ${(await linkOf('Al')).slice(0, 200)}`;
+    const headers =
+      'Content-Type: text/plain; charset=iso-8859-1\nContent-Transfer-Encoding: quoted-printable';
+    const { unread } = await read(`${headers}\n\n${body}`);
+    expect(unread).toEqual([expect.stringContaining('line 5, at “Zoë:”')]);
+  });
+
+  it('are not guessed from a file in another encoding', async () => {
+    const bytes = Buffer.from(`Zoë;${await linkOf('Al')}`, 'latin1');
+    expect((await read({ name: 'a.csv', bytes })).unread).toEqual([
+      expect.stringMatching(/^a\.csv: .*“CSV UTF-8”/),
+    ]);
   });
 
   it('are read from several files, also in UTF-16, with a guide that is a file', async () => {

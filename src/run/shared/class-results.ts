@@ -86,7 +86,8 @@ export async function collectResults(sources: readonly ResultSource[]): Promise<
     notes: [],
   };
   const fileGuides: ResolvedGuide[] = [];
-  const found = sources.flatMap((source) => linksIn(source, fileGuides, all));
+  let found: LocatedLink[] = [];
+  for (const source of sources) found = found.concat(await linksIn(source, fileGuides, all));
   if (found.length > CLASS_LIMITS.links) {
     const [first, ...rest] = found.splice(CLASS_LIMITS.links);
     all.unread.push(
@@ -144,18 +145,16 @@ function describeLocation({ name }: ResultSource, { line, near }: Pick<FoundLink
 function textOf(source: ResultSource): Checked<string> {
   if ('problem' in source) return failure(source.problem);
   if (('text' in source ? source.text : source.bytes).length > CLASS_LIMITS.bytes) return failure(TOO_LARGE);
-  if ('text' in source) return { ok: true, value: source.text };
-  const read = readText(source.bytes);
-  return read.ok ? { ok: true, value: read.value.text } : read;
+  return 'text' in source ? { ok: true, value: source.text } : readText(source.bytes);
 }
 
 export const TOO_LARGE = `it has more than ${CLASS_LIMITS.bytes / 1e6} MB`;
 
-function linksIn(
+async function linksIn(
   source: ResultSource,
   fileGuides: ResolvedGuide[],
   { unread, challenges }: CollectedResults,
-): LocatedLink[] {
+): Promise<LocatedLink[]> {
   const name = oneLine(source.name);
   const text = textOf(source);
   if (!text.ok) {
@@ -172,7 +171,7 @@ function linksIn(
     challenges.files.push({ name, bytes: source.bytes });
     return [];
   }
-  const found = findLinks(text.value);
+  const found = await findLinks(text.value);
   // Other sites have URLs of the same form, so keep only those that are recognisably ours.
   const links = found.links
     .map(withOutageGuide)

@@ -9,8 +9,6 @@ export const A_BACKUP = 'a backup of the work in a browser: drop it on the page 
 
 /** Tells whether a file calls itself a backup, even if it is damaged further on. */
 export function isBackup(bytes: Uint8Array): boolean {
-  const read = readText(bytes.subarray(0, MARK_BYTES));
-  return (
-    read.ok && /^\s*[{/#`]/.test(read.value.text) && /(?<!\\)"faultline"\s*:\s*"backup"/.test(read.value.text)
-  );
+  const read = readText(bytes.subarray(0, MARK_BYTES), { stream: true });
+  return read.ok && /^\s*[{/#`]/.test(read.value) && /(?<!\\)"faultline"\s*:\s*"backup"/.test(read.value);
 }

@@ -41,9 +41,7 @@ describe('a scenario file', () => {
     ['as it is', text],
     ['with a byte-order mark', `\uFEFF${text}`],
     ['in UTF-16 with a mark', utf16(`\uFEFF${text}`)],
-    ['in UTF-16 without one', utf16(text)],
     ['in UTF-16, the other way round', utf16(`\uFEFF${text}`, true)],
-    ['in UTF-16, the other way round, without a mark', utf16(text, true)],
     ['with the line ends of Windows', text.replaceAll('\n', '\r\n')],
     ['with the line ends of old Macs', text.replaceAll('\n', '\r')],
     ['with comments', text.replace('{', '{ // mine\n/* all of it */')],
@@ -68,7 +66,7 @@ describe('what cannot be opened is refused in one sentence that says what is wro
     return other;
   };
   it.each([
-    ['', 'it is not JSON (line 1, column 1: it is empty).'],
+    ['', 'it is empty.'],
     [
       changed('"title"', '“title”'),
       'it is not JSON (line 3, column 3: a curly quote (“) stands where a straight one (") belongs).',
@@ -108,13 +106,24 @@ describe('what cannot be opened is refused in one sentence that says what is wro
       changed('"kind": "service"', '"kind": "service", "evil": 1'),
       'nodes.1.evil of the scenario is not a known field',
     ],
-    [Buffer.from(text, 'latin1'), 'it is not UTF-8 (line 3, column 20): save it as UTF-8.'],
-    [Buffer.from([0x1f, 0x8b, 8, 0]), 'it is packed by gzip: unpack it first.'],
-    [Buffer.from([0, 1, 0, 0, 2, 0, 0, 0]), 'it is no text.'],
+    [Buffer.from(text, 'latin1'), 'it is not text in UTF-8'],
+    [utf16(text), 'UTF-16 with a byte order mark: save it as UTF-8'],
+    [Buffer.from([0x1f, 0x8b, 8, 0]), 'unpack an archive first.'],
   ])('%#', (content, sentence) => {
     const problem = problemOf(content);
     expect(problem).toMatch(/^own\.json was not opened: .+\.$/);
     expect(problem).toContain(sentence);
+  });
+
+  it.each([
+    ['empty.mmd', '', 'it is empty.'],
+    ['empty.json', '\uFEFF \r\n', 'it is empty.'],
+    ['arrows.mmd', 'web --> db', 'it has no Mermaid diagram. Begin it with a line such as “flowchart LR”.'],
+  ])('%s', (name, content, cause) => {
+    expect(readFile(name, Buffer.from(content))).toEqual({
+      ok: false,
+      problem: `${name} was not opened: ${cause}`,
+    });
   });
 
   it('at once when it is too large', () => {

@@ -6,12 +6,15 @@ import { readJson, type Path } from '../../patterns/reading/json';
 import type { Moment } from './links/moment';
 import { isRecording, readRecording } from './recording';
 import { checkScenario, LIMITS } from './scenarios/schema';
-import { placeIn, readText } from '../../patterns/reading/text';
+import { readText } from '../../patterns/reading/text';
 import type { Talk } from './talks/talk';
 import { checkTalk } from './talks/talk-file';
 import type { Scenario } from '../system/types';
 
 const BYTES_PER_MB = 1_000_000;
+/** A file with a diagram has been read as Mermaid before it gets here. */
+const MERMAID_NAME = /\.(mmd|mermaid)$/i;
+const NO_DIAGRAM = 'it has no Mermaid diagram. Begin it with a line such as “flowchart LR”.';
 
 /** The possible contents of a file. */
 export type FileContent =
@@ -44,7 +47,7 @@ interface JsonFile {
 export function readJsonFile(name: string, bytes: Uint8Array): Checked<JsonFile> {
   const tooLarge = sizeProblem(name, bytes.length);
   if (tooLarge !== null) return { ok: false, problem: tooLarge };
-  const read = jsonOf(bytes);
+  const read = jsonOf(bytes, name);
   return read.ok ? read : notOpened(name, read.problem);
 }
 
@@ -87,7 +90,7 @@ export function notOpened(name: string, problem: string): Checked<never> {
  */
 export function placedInFile(bytes: Uint8Array, sentence: string, path: Path): string {
   const read = readText(bytes);
-  const json = read.ok ? readJson(read.value.text) : read;
+  const json = read.ok ? readJson(read.value) : read;
   if (!json.ok || path.length === 0) return sentence;
   const { value, placeOf } = json.value;
   const isInside = isRecording(value) && path[0] !== 'knobs';
@@ -100,14 +103,12 @@ export function placedInFile(bytes: Uint8Array, sentence: string, path: Path): s
 }
 
 /** The same for a file of any size. The problem is the end of a sentence. */
-export function jsonOf(bytes: Uint8Array): Checked<JsonFile> {
+export function jsonOf(bytes: Uint8Array, name = ''): Checked<JsonFile> {
   const read = readText(bytes);
   if (!read.ok) return { ok: false, problem: `${read.problem}.` };
-  const { text, foreignAt } = read.value;
-  if (foreignAt >= 0) {
-    return { ok: false, problem: `it is not UTF-8 (${placeIn(text, foreignAt)}): save it as UTF-8.` };
-  }
-  const json = readJson(text);
+  if (read.value.trim() === '') return { ok: false, problem: 'it is empty.' };
+  const json = readJson(read.value);
+  if (!json.ok && MERMAID_NAME.test(name)) return { ok: false, problem: NO_DIAGRAM };
   if (!json.ok) return { ok: false, problem: `it is not JSON (${json.problem}).` };
   const whereabouts = (path: readonly PropertyKey[]): string => ` (${json.value.placeOf(path)})`;
   return { ok: true, value: { content: withoutSchema(json.value.value), whereabouts } };

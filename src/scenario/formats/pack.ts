@@ -2,6 +2,7 @@
  * Packs texts for an address. They are compressed with deflate, and encoded in base64 with URL-safe
  * characters.
  */
+import * as base64url from 'jose/base64url';
 import type { Checked } from '../../patterns/reading/checked';
 
 // These exist in browsers and in Node. The simulation layers load the types of neither.
@@ -20,8 +21,6 @@ declare const TextDecoder: new (
   label: string,
   options: { fatal: boolean },
 ) => { decode(bytes?: Uint8Array, options?: { stream: boolean }): string };
-declare function btoa(binary: string): string;
-declare function atob(text: string): string;
 
 /**
  * The maximum size of an unpacked text. A link has some hundred bytes, but a malicious text could unpack to a
@@ -34,15 +33,7 @@ export const PACKED_CHARS = 200_000;
 /** Packs a text. */
 export async function pack(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-}
-
-/** @throws Error when the text is not base64 */
-export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
+  return base64url.encode(new Uint8Array(await new Response(stream).arrayBuffer()));
 }
 
 /** Unpacks a text up to the maximum size. If this fails, one sentence gives the reason. */
@@ -52,7 +43,7 @@ export async function unpack(packed: string): Promise<Checked<string>> {
     return problem(`it has ${packed.length} characters, and at most ${PACKED_CHARS} are read.`);
   if (packed.length % 4 === 1) return problem('its end is missing: the last character is incomplete.');
   try {
-    const text = await inflate(fromBase64(packed.replaceAll('-', '+').replaceAll('_', '/')));
+    const text = await inflate(base64url.decode(packed));
     return text === null
       ? problem(`unpacked it would hold more than ${UNPACKED_BYTES} bytes.`)
       : { ok: true, value: text };
@@ -65,7 +56,7 @@ export async function unpack(packed: string): Promise<Checked<string>> {
  * The text of compressed bytes; null when it is longer than allowed.
  * @throws TypeError when the bytes are damaged
  */
-async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<string | null> {
+async function inflate(bytes: Uint8Array): Promise<string | null> {
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).getReader();
   const decoder = new TextDecoder('utf-8', { fatal: true });
   let text = '';

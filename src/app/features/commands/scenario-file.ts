@@ -140,10 +140,10 @@ async function containResults(files: readonly File[]): Promise<boolean> {
       .slice(0, LIMITS.fileBytes)
       .arrayBuffer()
       .then(
-        (bytes) => readText(new Uint8Array(bytes)),
+        (bytes) => readText(new Uint8Array(bytes), { stream: true }),
         () => null,
       );
-    if (file.name.endsWith('.eml') || (text?.ok && RESULT_LINK.test(text.value.text.replace(/[\s>=]/g, ''))))
+    if (file.name.endsWith('.eml') || (text?.ok && RESULT_LINK.test(text.value.replace(/[\s>=]/g, ''))))
       return true;
   }
   return false;

@@ -7,7 +7,7 @@ import { describeIssue, idText, listOf, outlawProblem } from '../../../scenario/
 import { sizeProblem } from '../../../scenario/formats/file';
 import { readJson } from '../../../patterns/reading/json';
 import { migrate } from '../../../scenario/formats/migrate';
-import { placeIn, readText } from '../../../patterns/reading/text';
+import { readText } from '../../../patterns/reading/text';
 import { notify } from '../../state/run/store';
 import {
   canReadStorage,
@@ -122,7 +122,7 @@ export function resetProgress(): void {
 /** True if the file declares itself a progress file, even if it is otherwise invalid. */
 export function isProgressFile(bytes: Uint8Array): boolean {
   const read = readText(bytes);
-  return read.ok && /(?<!\\)"faultline"\s*:\s*"progress"/.test(read.value.text);
+  return read.ok && /(?<!\\)"faultline"\s*:\s*"progress"/.test(read.value);
 }
 
 /** Parses and validates a progress file. An error is worded to follow "… was not loaded:". */
@@ -130,9 +130,7 @@ function readProgress(bytes: Uint8Array): Checked<Progress> {
   const failure = (problem: string): Checked<never> => ({ ok: false, problem });
   const read = readText(bytes);
   if (!read.ok) return failure(`${read.problem}.`);
-  const { text, foreignAt } = read.value;
-  if (foreignAt >= 0) return failure(`it is not UTF-8 (${placeIn(text, foreignAt)}): save it as UTF-8.`);
-  const json = readJson(text);
+  const json = readJson(read.value);
   if (!json.ok) return failure(`it is not JSON (${json.problem}).`);
   const { value, placeOf } = json.value;
   const { faultline, version } = fieldsOf(value);

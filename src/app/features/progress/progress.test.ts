@@ -239,7 +239,7 @@ describe('a file', () => {
     ['{"faultline":"progress","done":["raft"', /not JSON \(line 1.*cut off/],
     ['[1]', /holds no progress/],
     ['{"faultline":"guide"}', /holds no progress/],
-    [new Uint8Array([0x1f, 0x8b, 0]), /gzip/],
+    [new Uint8Array([0x1f, 0x8b, 0]), /unpack an archive/],
     [fileWith({ version: 2 }), /version 2, and this page knows versions up to 1/],
     [fileWith({ done: 'raft' }), /done of the progress must be a list.*line 1/],
     [fileWith({ done: ['saga'], ticks: [] }), /ticks of the progress is not a known field/],

@@ -24,7 +24,7 @@ export async function parseChallengeRoute(path: string): Promise<Checked<Challen
     ok: false,
     problem: `The link was not opened: ${reason}`,
   });
-  const { guide, result } = findLinks(`#${path}`).links[0] ?? {};
+  const { guide, result } = (await findLinks(`#${path}`)).links[0] ?? {};
   const linkedChallenge = guide && typeof guide === 'object' ? await readChallengeLink(guide) : null;
   const submitted = result ? await readDesignResult(result) : null;
   if (linkedChallenge?.ok === false) return reject(linkedChallenge.problem);

@@ -297,18 +297,14 @@ describe('a file with keys', () => {
   it('may be saved by anybody', () => {
     const names = (bytes: Uint8Array): readonly string[] => readKeyFile(bytes).names;
     expect(names(Buffer.from('\uFEFFä\nb', 'utf16le'))).toEqual(['ä', 'b']);
-    expect(readKeyFile(Buffer.from('ä\nb', 'latin1'))).toMatchObject({
-      names: ['ä', 'b'],
-      problems: ['The file is not UTF-8: non-ASCII characters may look wrong.'],
-    });
   });
 
   it('that holds none says why', () => {
-    const problems = [Buffer.from([0x1f, 0x8b]), Buffer.from('["a", "b"'), Buffer.from('{"a": 1}')].map(
+    const problems = [Buffer.from('ä\nb', 'latin1'), Buffer.from('["a", "b"'), Buffer.from('{"a": 1}')].map(
       (bytes) => readKeyFile(bytes).problems,
     );
     expect(problems).toEqual([
-      ['The list was not read: it is packed by gzip: unpack it first.'],
+      [expect.stringContaining('The list was not read: it is not text in UTF-8')],
       [
         'The list was not read: it begins like JSON but is not valid JSON (line 1, column 10: it is cut off: the [ of line 1, column 1 is still open).',
       ],

@@ -42,13 +42,8 @@ export function readKeyList(text: string, column?: number, onWay?: () => void): 
 
 /** The list in a file. */
 export function readKeyFile(bytes: Uint8Array, column?: number, onWay?: () => void): KeyList {
-  const read = readText(bytes, onWay);
-  if (!read.ok) return refused(read.problem);
-  const { text, foreignAt } = read.value;
-  const list = readKeyList(text, column, onWay);
-  if (foreignAt < 0) return list;
-  const problem = 'The file is not UTF-8: non-ASCII characters may look wrong.';
-  return { ...list, problems: [...list.problems, problem] };
+  const read = readText(bytes);
+  return read.ok ? readKeyList(read.value, column, onWay) : refused(read.problem);
 }
 
 function refused(why: string): KeyList {

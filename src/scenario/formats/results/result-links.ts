@@ -3,8 +3,8 @@
  * joined to one line without spaces, so it does not matter where a link was wrapped. Pure.
  */
 import { oneLine } from './guide-result';
-import { fromBase64 } from '../pack';
-import { readText } from '../../../patterns/reading/text';
+import { decodedLines, type Line } from './mail';
+import { unescapeLink } from '../links/unescape';
 
 /** A packed part of a link. */
 export interface Packed {
@@ -35,15 +35,12 @@ export interface FoundLinks {
   worded: Pick<FoundLink, 'line' | 'near'>[];
 }
 
-/** A line of the text, with its number. The lines of a part in base64 all have the number of its first. */
-type Line = readonly [text: string, number: number];
-
 const LINK =
   /(?:#\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})|\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})(?=\/g\/\d|\/guide\/|\/r\/\d\.)|(?=\/g\/\d{1,3}\.|\/r\/2\.))(?:\/stage)?(?:\/g\/(\d{1,3})\.([\w-]*)(?:\.e)?|\/guide\/(tour|talk))?(?:\/r\/(?:(\d{1,3})\.([\w-]*)|([\dyn]{0,130}(?:\.[\da-f]{8})?)))?/g;
 const SCORE = /\d+ of \d+ (predictions? right|tasks? done|goals? met)/;
 
-export function findLinks(text: string): FoundLinks {
-  const lines = decodedLines(text);
+export async function findLinks(text: string): Promise<FoundLinks> {
+  const lines = await decodedLines(text);
   const flat = plain(lines.map(([one]) => one).join('\n')).split('\n');
   const joined = flat.join('');
   const starts: number[] = [];
@@ -85,55 +82,21 @@ export function findLinks(text: string): FoundLinks {
   return { links, worded };
 }
 
-/** The lines of a text, with those parts of saved mails decoded that are text in base64. */
-function decodedLines(text: string): Line[] {
-  const raw = text.split(/\r\n?|\n/);
-  const lines: Line[] = [];
-  let [isText, isCoded] = [false, false];
-  for (let i = 0; i < raw.length; i++) {
-    const line = raw[i];
-    if (/^content-type:/i.test(line)) isText = /text\//i.test(line);
-    if (/^content-transfer-encoding:\s*base64/i.test(line)) isCoded = true;
-    lines.push([line, i + 1]);
-    if (line !== '' || !isCoded) continue;
-    isCoded = false;
-    let end = i + 1;
-    while (end < raw.length && /^[A-Za-z\d+/]+=*$/.test(raw[end])) end++;
-    const coded = raw
-      .slice(i + 1, end)
-      .join('')
-      .replace(/=.*/s, '');
-    const read = isText
-      ? readText(fromBase64(coded.slice(0, coded.length % 4 === 1 ? -1 : undefined)))
-      : null;
-    if (read?.ok) for (const one of read.value.text.split(/\r\n?|\n/)) lines.push([one, i + 2]);
-    i = end - 1;
-  }
-  return lines;
-}
-
-/** An address may be escaped several times: `%252F`. */
-const ESCAPED_TIMES = 5;
 /** A line may end anywhere within an escape. */
-const ESCAPES = /%\n*([\da-fA-F])\n*([\da-fA-F])|=([\dA-F])([\dA-F])|\\u00([\da-fA-F])([\da-fA-F])/g;
-const NAMED = new Map(
-  Object.entries({ amp: '&', sol: '/', num: '#', period: '.', lowbar: '_', hellip: '...' }),
-);
+const WRAPPED_ESCAPE = /%(?:\n*[\da-f]){2,12}|&[\w#\n]{2,16};/gi;
+const NOT_IN_LINK = /[^!-~…]/g;
 
 /** Leaves what can be part of a link, and the ends of lines. */
 function plain(text: string): string {
-  let now = replaced(text.replace(/^[ \t>|]+|=[ \t]*$/gm, '').replaceAll('…', '...'), /[ \t]+/g, () => '');
-  // A mail filter has its own escapes.
+  let now = text.replace(/^(?:[ \t>|]|&gt;)+|=[ \t]*$|[ \t]+/gm, '');
+  // A mail filter, a mail that has lost its headers, and JSON write the escapes of URLs with other signs.
   now = replaced(now, /\/v2\/url\?u=(?:3D)?[\w.\n-]+/g, (all) =>
     all.replaceAll('-', '%').replaceAll('_', '/'),
   );
-  for (let times = 0, before = ''; now !== before && times < ESCAPED_TIMES; times++) {
-    before = now;
-    now = replaced(now, ESCAPES, (all) => charOf(parseInt(all.slice(-2), 16)));
-    now = replaced(now, /&(?:#\d{1,7}|#x[\da-f]{1,6}|[a-z]{2,14});/gi, (all) =>
-      all[1] === '#' ? charOf(Number(`0${all.slice(2, -1)}`)) : (NAMED.get(all.slice(1, -1)) ?? ''),
-    );
-  }
+  now = now.replace(/=(?=[\dA-F]{2})|\\u00(?=[\da-fA-F]{2})/g, '%');
+  now = replaced(now, WRAPPED_ESCAPE, (all) => all)
+    .replace(/.+/g, (line) => unescapeLink(line, NOT_IN_LINK))
+    .replaceAll('…', '...');
   // A shortened link is only the label of the whole one.
   const labels = /\[[^[\]]{0,2000}\.\.\.\](?=\()|>[^<>]{0,2000}\.\.\.(?=<\/a>)|\|[^<>|]{0,2000}\.\.\.>/g;
   now = replaced(now, labels, () => '"');
@@ -142,10 +105,6 @@ function plain(text: string): string {
     /<\/?(?:wbr|br|span|div|p|b|i|u|em|strong)\b[^<>]{0,300}>|\\[nr]|[>|\\]|[^\n!-~]/g,
     () => '',
   );
-}
-
-function charOf(code: number): string {
-  return code > 32 && code < 127 ? String.fromCharCode(code) : '';
 }
 
 /** Replaces matches, each without its ends of lines. Those stay, behind what replaces it. */
