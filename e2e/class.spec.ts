@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { seal } from '../src/scenario/formats/seal';
 import { barriers, choose, command, drop, expect, test } from './support';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -72,4 +73,22 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   expect((await saved(page, 'Save as CSV'))[1]).toContain(`"'=Zoë"`);
   await page.goto(`/${(await page.getByRole('link', { name: '=Zoë' }).getAttribute('href')) ?? ''}`);
   await expect(page.getByRole('dialog')).toContainText('1 of 1 prediction right, 1 of 1 goal met');
+});
+
+test('a result with other questions than the tour is judged by them, and says so', async ({ page }) => {
+  const answers = [true, false].map((up) => ({ text: up ? 'Yes' : 'No', when: [{ node: 's2', up }] }));
+  const stops = [{ atSec: 1, question: { asks: 'Is s2 up?', answers } }, { atSec: 2 }];
+  const q = { lab: 'load-balancing', id: 'tour', engine: 4, revision: '00000000', title: 'Tour', stops };
+  const code = await seal(3, { g: '', n: 'Eve', t: 1e9, a: '2n0n', k: [], v: [[0, true]], q });
+  const link = `/#/load-balancing/guide/tour/r/${code}`;
+  await page.goto(link);
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('0 of 1 prediction right');
+  await expect(dialog).toContainText('another version of this guide: “Is s2 up?” is added');
+  await expect(dialog).toContainText('The result claims another verdict.');
+
+  await page.goto('/#/class');
+  await page.getByLabel('Results', { exact: true }).fill(link);
+  await expect(page.getByRole('region', { name: /other version/ })).toContainText('“Is s2 up?” is added');
+  await expect(page.getByRole('row', { name: /Eve/ })).toContainText('No (the result claims a point)');
 });

@@ -1,6 +1,7 @@
 /** The guides of all labs, found by their files. Each is loaded when it is opened. */
 import type { Guide } from '../scenario/formats/guides/guide';
 import type { OwnGuide } from '../scenario/formats/guides/guide-file';
+import type { Rights } from '../scenario/formats/guides/guide-goal';
 import type { Talk } from '../scenario/formats/talks/talk';
 
 const files = import.meta.glob<Guide>(['./*/guide.ts', './*/talk.ts', './outages/*/guide.ts'], {
@@ -27,8 +28,11 @@ export function loadGuide(labId: string, id: string): Promise<Guide> | null {
   return guideIds(labId).includes(id) ? files[pathOf(labId, id)]() : null;
 }
 
-/** By `<lab>/<guide>/<mark>`: the guides as they were released. The release step of `released.test.ts` adds to them. */
-type ReleasedGuides = Readonly<Record<string, Omit<OwnGuide, 'lab' | 'scenario'>>>;
+/**
+ * By `<lab>/<guide>/<mark>`: the guides up to release 1.2, with the right answers that those releases gave. It never
+ * changes, since later results carry their questions.
+ */
+type ReleasedGuides = Readonly<Record<string, Omit<OwnGuide, 'lab' | 'scenario'> & { rights: Rights }>>;
 
 export const loadReleasedGuides = import.meta.glob<ReleasedGuides>('./released-guides.json', {
   import: 'default',

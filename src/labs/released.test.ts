@@ -1,7 +1,7 @@
 // @quick
 /**
  * Released names and the scenarios of saved moments must keep working. `RELEASE=1 npx vitest run
- * src/labs/released.test.ts` adds the names, scenarios, variants and guides of this version to the data; run it for each
+ * src/labs/released.test.ts` adds the names, scenarios and variants of this version to the data; run it for each
  * release. It replaces only the defaults.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,11 +9,9 @@ import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadReleased } from '../run/shared/released-lab';
 import { isRetired } from '../scenario/formats/migrations/retired-switches';
-import { markOf } from '../scenario/formats/results/guide-result';
-import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
+import { labRevision } from '../scenario/formats/revision';
 import { OUTAGE_LAB } from '../scenario/system/types';
 import { labEntries, loadLab, releasedRevision } from './index';
-import { guideIds, loadGuide, loadReleasedGuides } from './guides';
 import { loadLesson } from './lessons';
 import type { ReleasedLab } from './released';
 import { outages } from './outages/index';
@@ -22,7 +20,6 @@ import { namesOfLab, namesOfParts, releasedLab, releasedVariants } from './testi
 
 const releasing = process.env.RELEASE === '1';
 const NAMES = join(import.meta.dirname, 'testing', 'released-names.txt');
-const GUIDES = join(import.meta.dirname, 'released-guides.json');
 
 const ids = [...labEntries.map(({ id }) => id), ...outages.map(({ id }) => OUTAGE_LAB + id)];
 const labs = await Promise.all(ids.map(async (id) => ({ id, lab: (await loadLab(id)) ?? expect.fail(id) })));
@@ -41,18 +38,6 @@ if (releasing) {
     const variants = releasedVariants(await loadLesson(id), stored.variants);
     writeFileSync(file, `${JSON.stringify({ ...stored, variants })}\n`);
   }
-  const guides = { ...(await loadReleasedGuides()) };
-  for (const { id, lab } of labs)
-    for (const guideId of guideIds(id)) {
-      const guide = (await loadGuide(id, guideId)) ?? expect.fail();
-      const stops = guide.stops.map(({ shows: _shows, notes: _notes, ...stop }) => stop);
-      const made = { engine: ENGINE_REVISION, revision: labRevision(lab) };
-      guides[`${id}/${guideId}/${markOf(guide)}`] = { ...made, title: guide.title, stops };
-    }
-  const lines = Object.entries(guides).map(
-    ([key, guide]) => `${JSON.stringify(key)}:${JSON.stringify(guide)}`,
-  );
-  writeFileSync(GUIDES, `{\n${lines.sort().join(',\n')}\n}\n`);
 }
 
 const released = readFileSync(NAMES, 'utf8').trim().split('\n');

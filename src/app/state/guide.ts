@@ -52,8 +52,8 @@ export interface GuideState extends Work {
   act: { index: number; outcome: ActOutcome | null } | null;
   /** The user has gone on to the responses without naming the cause. */
   hasSkippedCause: boolean;
-  /** Who has sent the result that is shown, if that is not the user. */
-  sender: (Pick<Result, 'name'> & { atSec: number | null }) | null;
+  /** Who has sent the result that is shown, if that is not the user, and what a teacher must know about it. */
+  sender: (Pick<Result, 'name'> & { atSec: number | null; remarks: readonly string[] }) | null;
   showsResult: boolean;
   /** In a talk, what stands in place of a run: a title slide, a matrix, or why no slide can be shown. */
   card: { title: string; subtitle?: string; matrix?: MatrixStep } | null;

@@ -1,12 +1,21 @@
 /** The results of challenges in the table of a class. It makes no runs: the host brings the judge. */
 import { cardsOf } from '../../scenario/cards/cards';
 import type { CollectedResults } from '../../run/shared/class-results';
+import { UNCHECKED } from '../../run/shared/class-versions';
 import { tableBy, type ClassTable, type Sender } from '../../scenario/formats/results/class-table';
 import { oneLine } from '../../scenario/formats/results/guide-result';
 import type { Scenario } from '../../scenario/system/types';
+import { canonical } from './fairness';
 import { readChallenge } from './file';
 import { CHALLENGES } from './list/index';
-import { markOf, readChallengeLink, readDesignResult, resultPath, type DesignResult } from './result';
+import {
+  markOf,
+  readChallengeLink,
+  readDesignResult,
+  resultPath,
+  termsOf,
+  type DesignResult,
+} from './result';
 import type { Challenge, ChallengeVerdict } from './types';
 import { euros, reasonsOf } from './words';
 
@@ -14,6 +23,10 @@ interface Pile {
   challenge: Challenge;
   handed: (Sender & DesignResult)[];
   copies: string[];
+  /** It is built in, or the teacher has added its file or link. */
+  isChecked: boolean;
+  /** Another challenge with its title. */
+  namesake?: Challenge;
 }
 
 async function pilesOf({ challenges: { links, files }, unread }: CollectedResults): Promise<Pile[]> {
@@ -23,13 +36,17 @@ async function pilesOf({ challenges: { links, files }, unread }: CollectedResult
     if (read.ok) known.push(read.value);
     else unread.push(read.problem);
   }
-  for (const { guide } of links) {
+  const checked = new Set(known);
+  for (const { guide, result, isQuoted } of links) {
     const read = guide && typeof guide === 'object' ? await readChallengeLink(guide) : null;
     if (read?.ok) known.push(read.value);
+    if (read?.ok && !result && !isQuoted) checked.add(read.value);
   }
-  const piles = new Map(
-    known.map((challenge): [string, Pile] => [markOf(challenge), { challenge, handed: [], copies: [] }]),
-  );
+  const piles = new Map<string, Pile>();
+  // Of two challenges with one mark, the one that no student has sent counts.
+  for (const challenge of [...checked, ...known])
+    if (!piles.has(markOf(challenge)))
+      piles.set(markOf(challenge), { challenge, handed: [], copies: [], isChecked: checked.has(challenge) });
   for (const { result, place, isQuoted } of links) {
     const read = result && (await readDesignResult(result));
     if (!read?.ok) {
@@ -49,11 +66,32 @@ async function pilesOf({ challenges: { links, files }, unread }: CollectedResult
         `${place}: the result of “${name}” has no whole challenge in its link. Add the file of its challenge.`,
       );
     else if (pile.handed.some((one) => one.path === path)) pile.copies.push(name);
-    else pile.handed.push({ ...read.value, place, path });
+    else
+      pile.handed.push({
+        ...read.value,
+        place,
+        path,
+        mayDiffer: read.value.terms !== termsOf(pile.challenge),
+      });
   }
   return [...piles.values()]
     .filter(({ handed }) => handed.length > 0)
+    .map((pile) => ({
+      ...pile,
+      namesake: [...piles.values()].find(
+        (other) => other !== pile && other.challenge.title === pile.challenge.title,
+      )?.challenge,
+    }))
     .sort((a, b) => b.handed.length - a.handed.length);
+}
+
+function describeNamesake(challenge: Challenge, namesake: Challenge): string {
+  const fields = (Object.keys({ ...challenge, ...namesake }) as (keyof Challenge)[]).filter(
+    (field) =>
+      !['reference', 'formerMark'].includes(field) &&
+      canonical(challenge[field]) !== canonical(namesake[field]),
+  );
+  return `A different challenge has the same title, and differs in: ${fields.join(', ')}. Check that this is the one that you have set.`;
 }
 
 function cellOf(challenge: Challenge, verdict: ChallengeVerdict) {
@@ -81,7 +119,7 @@ export async function challengeTables(
 ): Promise<ClassTable[]> {
   const piles = await pilesOf(gathered);
   const tables: ClassTable[] = [];
-  for (const [k, { challenge, handed, copies }] of piles.entries()) {
+  for (const [k, { challenge, handed, copies, isChecked, namesake }] of piles.entries()) {
     const marked: (Sender & { verdict: ChallengeVerdict })[] = [];
     const verdicts = new Map<string, ChallengeVerdict>();
     for (const [i, one] of handed.entries()) {
@@ -107,11 +145,9 @@ export async function challengeTables(
       marked,
       copies,
     );
-    const others = [...CHALLENGES, ...piles.map((pile) => pile.challenge)].filter((one) => one !== challenge);
-    if (!CHALLENGES.includes(challenge) && others.some(({ title }) => title === challenge.title))
-      table.remarks.push(
-        'A different challenge has the same title. Check that this is the one that you have set.',
-      );
+    if (namesake && !CHALLENGES.includes(challenge))
+      table.remarks.push(describeNamesake(challenge, namesake));
+    if (!isChecked) table.remarks.push(UNCHECKED);
     tables.push(table);
   }
   return tables;

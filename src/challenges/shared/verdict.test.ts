@@ -6,6 +6,8 @@ import { connect } from '../../builder/connect';
 import { valuesOf } from '../../builder/kinds';
 import { fitToChallenge } from '../../builder/limits';
 import { lab } from '../../labs/load-balancing/lab';
+import { UNCHECKED } from '../../run/shared/class-versions';
+import { seal } from '../../scenario/formats/seal';
 import { collectResults } from '../../run/shared/class-results';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario, ScenarioNode } from '../../scenario/system/types';
@@ -14,7 +16,7 @@ import { admit, challengeProblem } from '../runs/admit';
 import { challengeTables } from './class';
 import { checkChallenge, readChallenge, writeChallenge } from './file';
 import { draftOf, fitted, withoutUnused } from './make';
-import { resultPath } from './result';
+import { resultPath, termsOf } from './result';
 import { byId, done, drawn, judged } from '../testing/judged';
 import { TEMPTING } from '../testing/tempting';
 import { runsOf } from '../runs/trials';
@@ -236,6 +238,22 @@ it('the table of a class judges again, and keeps an altered challenge apart', as
   const gathered = await collectResults([{ name: 'Mail', text }]);
   const [ours, other] = await challengeTables(gathered, judged);
   expect(ours.rows.map(({ name, points }) => `${name} ${points}`)).toEqual(['Ada 1', 'Bo 0']);
-  expect(other.remarks.join()).toContain('A different challenge has the same title');
+  expect(other.remarks.join()).toContain('A different challenge has the same title, and differs in: budget.');
+  expect(other.remarks).toContain(UNCHECKED);
+  expect(ours.remarks.join()).not.toContain('other version');
   expect(gathered.unread).toEqual([expect.stringContaining('cut off')]);
+});
+
+it('the table of a class names who fails a challenge that had other terms for them', async () => {
+  const d = drawn(storm, {});
+  const codes = await Promise.all([
+    seal(2, { c: storm.id, n: 'Ada', t: 1, d }),
+    seal(3, { c: storm.id, n: 'Bo', t: 1, e: termsOf({ ...storm, budget: 999 }), d }),
+    seal(3, { c: storm.id, n: 'Cy', t: 1, e: termsOf({ ...storm, brief: 'Other words.' }), d }),
+  ]);
+  const text = codes.map((code) => `#/challenges/r/${code}`).join('\n');
+  const [{ remarks }] = await challengeTables(await collectResults([{ name: 'Mail', text }]), judged);
+  expect(remarks).toEqual([
+    expect.stringMatching(/other version of Faultline .* may have given: Ada, Bo\.$/),
+  ]);
 });

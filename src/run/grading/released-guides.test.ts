@@ -1,42 +1,52 @@
 /** A result of any released guide is judged, by the questions that its student saw. */
 import { beforeAll, expect, it } from 'vitest';
-import { isLong } from '../../kernel/testing/effort';
-import { loadGuide, loadReleasedGuides } from '../../labs/guides';
-import { loadLab } from '../../labs/index';
-import { markOf, resultCode, workCode } from '../../scenario/formats/results/guide-result';
-import { builtIn, loadAllParts } from '../../scenario/model/parts';
+import { everyNth } from '../../kernel/testing/effort';
+import { FIRST_REVISIONS } from '../../labs/first-revisions';
+import { loadReleasedGuides } from '../../labs/guides';
+import { ENDING } from '../../scenario/formats/guides/guide-goal';
+import { workCode } from '../../scenario/formats/results/guide-result';
+import { seal } from '../../scenario/formats/seal';
+import { loadAllParts } from '../../scenario/model/parts';
 import { collectResults } from '../shared/class-results';
-import { loadReleasedGuide } from '../shared/released-guide';
-import { labAtRevision } from '../shared/saved-moment';
-import { createSyncJudge } from './sync-judge';
+import { tablesOf } from './testing/class';
 
-const guides = Object.entries(await loadReleasedGuides()).map(([key, { stops }]) => {
-  const [mark, id, ...lab] = key.split('/').reverse();
-  return { key, lab: lab.reverse().join('/'), id, mark, stops };
-});
+const guides = await Promise.all(
+  Object.entries(await loadReleasedGuides()).map(async ([key, { stops, rights }]) => {
+    const [mark, id, ...folders] = key.split('/').reverse();
+    const lab = folders.reverse().join('/');
+    const guesses = Object.fromEntries(Object.entries(rights).map(([index, right]) => [index, right[0]]));
+    const done = stops.flatMap(({ task }, index) => (task ? [index] : []));
+    const answers = workCode({ stops }, { guesses, done });
+    const result = await seal(2, { g: mark, n: 'Ada', t: 1, a: answers, k: [], o: rights[ENDING] });
+    const address = `https://example.org/#/${lab}/guide/${id}/r/`;
+    const firstRelease = FIRST_REVISIONS[`${lab}/${id}`] === mark ? [address + answers] : [];
+    return { key, stops, links: [address + result, `${address}${answers}.${mark}`, ...firstRelease] };
+  }),
+);
 
 beforeAll(loadAllParts);
 
-it('finds the guide of a result with any released mark', async () => {
-  for (const { key, lab, id, mark, stops } of guides) {
-    const answers = workCode({ stops }, { guesses: {}, done: [] });
-    const code = await resultCode({ mark, name: 'Ada', atSec: 1, answers, tries: {} });
-    const link = `https://example.org/#/${lab}/guide/${id}/r/${code}`;
-    const { piles, unread } = await collectResults([{ name: 'mail', text: link }]);
-    expect([unread, piles.map(({ guide }) => guide.stops.length)], key).toEqual([[], [stops.length]]);
-  }
+it('finds the guide of a result with any released mark, in versions 1 and 2', async () => {
+  for (const { key, stops, links } of guides)
+    for (const text of links) {
+      const { piles, unread } = await collectResults([{ name: 'mail', text }]);
+      const questions = piles.map(({ guide }) => guide.stops.map(({ question }) => question));
+      expect([unread, questions], key).toEqual([[], [stops.map(({ question }) => question)]]);
+    }
 });
 
-it.each(guides.filter((_, index) => isLong || index % 16 === 0))(
-  '$key has a right answer to each question, and the same as today while its mark stays',
-  async ({ lab: labId, id, mark }) => {
-    const today = (await loadLab(labId)) ?? expect.fail();
-    const released = (await loadReleasedGuide(labId, id, mark)) ?? expect.fail();
-    const lab = (await labAtRevision(released, today)) ?? expect.fail();
-    const rights = await createSyncJudge(builtIn, lab, { ...released, id }).rights();
-    const unanswered = released.stops.filter(({ question }, index) => question && !rights[index].length);
-    expect(unanswered).toEqual([]);
-    const guide = (await loadGuide(labId, id)) ?? expect.fail();
-    if (markOf(guide) === mark) expect(await createSyncJudge(builtIn, today, guide).rights()).toEqual(rights);
+it.each(everyNth(guides, 8))(
+  '$key gives all points for the answers that its release took',
+  async ({ links }) => {
+    const [{ rows, columns, remarks }] = await tablesOf(links[0]);
+    expect(rows[0].points).toBe(columns.length);
+    expect(remarks.join()).not.toContain('claim');
   },
 );
+
+it('says how a released guide differs from that of today', async () => {
+  const [{ title, remarks }] = await tablesOf('#/raft/guide/tour/r/0y3n0n0y2n0y0n');
+  expect(title).not.toContain('other version');
+  expect(remarks[0]).toMatch(/^These results answer another version than this lab’s tour of today: “/);
+  expect(remarks[1]).toBe('It is that of an earlier release.');
+});

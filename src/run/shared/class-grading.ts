@@ -3,7 +3,7 @@ import type { Judged, Rights } from '../../scenario/formats/guides/guide-goal';
 import type { ClassResults, Marked } from '../../scenario/formats/results/class-table';
 import { oneLine } from '../../scenario/formats/results/guide-result';
 import type { KnobValues } from '../../scenario/model/build';
-import type { GuideSubmissions } from './class-results';
+import type { GuideSubmissions } from './class-submissions';
 
 /** Runs the simulations for one guide: `rights` finds the correct answers, and `tryGoal` grades one attempt. */
 export interface Judge {
@@ -17,7 +17,7 @@ export interface Judge {
  * @throws Error when the guide cannot be run
  */
 export async function gradeSubmissions(
-  { guide, handed, copies }: GuideSubmissions,
+  { guide, handed, copies, remarks }: GuideSubmissions,
   judge: Judge,
   onProgress: (share: number) => void = () => undefined,
 ): Promise<ClassResults> {
@@ -34,7 +34,7 @@ export async function gradeSubmissions(
       onProgress((k + (i + 1) / graded.length) / goals.length);
     }
   }
-  return { guide, rights: correctAnswers, marked: graded, copies };
+  return { guide, rights: correctAnswers, marked: graded, copies, remarks };
 }
 
 /** The error message for a guide that could not be run. It lists the results left ungraded. */

@@ -9,6 +9,7 @@ import { builtIn, loadParts } from '../../scenario/model/parts';
 import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
 import { gradeSubmissions } from './class-grading';
 import { collectResults, type ResultSource } from './class-results';
+import { UNCHECKED } from './class-versions';
 import { createSyncJudge } from '../grading/sync-judge';
 
 const own: OwnGuide = {
@@ -156,7 +157,7 @@ describe('the results of a class', () => {
       names: ['Al'],
       unread: ['c.txt: there is no link to a result in it.'],
     });
-    expect((await read(files[0])).unread[0]).toContain('“Al” has no whole guide');
+    expect((await read(files[0])).unread[0]).toContain('“Al”: it has no whole guide');
   });
 
   it('name a link that is cut anywhere, and the next one is read', async () => {
@@ -213,7 +214,7 @@ describe('the results of a class', () => {
     const { rows, remarks } = await tableFor(await linkOf('Cy', { 1: { 'clients.timeoutMs': 1 } }));
     expect(rows[0].cells[1].outcome).toBe('bad');
     expect(rows[0].cells[1].says).toMatch(/^missed: [\d,]+ requests failed; successful requests fell/);
-    expect(remarks).toEqual([]);
+    expect(remarks).toEqual([UNCHECKED]);
   });
 
   it.each([

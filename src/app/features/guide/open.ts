@@ -1,7 +1,5 @@
 /** Opens a lab's built-in guides, and user-made ones from a URL or a file. If that fails, the current run is kept. */
-import { FIRST_REVISIONS } from '../../../labs/first-revisions';
 import { loadGuide } from '../../../labs/guides';
-import type { Checked } from '../../../patterns/reading/checked';
 import { currentBranch } from '../../../run/shared/log';
 import {
   describeOtherVersion,
@@ -9,18 +7,26 @@ import {
   labAtRevision,
   OTHER_VERSION,
 } from '../../../run/shared/saved-moment';
-import { loadReleasedGuide } from '../../../run/shared/released-guide';
+import { CHECK_VERSION } from '../../../run/shared/class-versions';
+import {
+  readAnswers,
+  readFirstResult,
+  versionOfLabGuide,
+  versionOfOwnGuide,
+  type GuideVersion,
+} from '../../../run/shared/guide-versions';
 import { isOutage, type Guide } from '../../../scenario/formats/guides/guide';
 import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
 import type { Judged } from '../../../scenario/formats/guides/guide-goal';
 import {
+  disputedKeys,
   markOf,
-  migrateResult,
   readResult,
-  readWork,
-  type Result,
+  verdictsOn,
+  WHY_DISPUTED,
   type Work,
 } from '../../../scenario/formats/results/guide-result';
+import { describeChanges, moveAnswers, questionsKey } from '../../../scenario/formats/results/questions';
 import type { Lab } from '../../../scenario/lab/types';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { loadOrNotify } from '../../state/loading/on-demand';
@@ -41,18 +47,24 @@ export { leaveGuide, nextSlide, previousSlide, restartGuide } from './player';
 /** In the path of a guide, this segment precedes a submitted result. */
 const RESULT_SEGMENT = 'r';
 
-const ownPaths = new WeakMap<Guide, string | null>();
-const ownGuides = new WeakMap<Guide, OwnGuide>();
+/** Of all open guides but today's guides of labs. */
+const versions = new WeakMap<Guide, GuideVersion>();
+
+/** The version of a guide of the open lab; null when no lab is open. */
+export function versionOf(guide: Guide): GuideVersion | null {
+  const { home } = useShare.getState();
+  return versions.get(guide) ?? (home && versionOfLabGuide(home.id, home.lab, guide));
+}
 
 /** The digits that identify this guide in a result (its `mark`). */
-export function guideFingerprint(guide: Guide): string {
-  return markOf(ownGuides.get(guide) ?? guide);
+function guideFingerprint(guide: Guide): string {
+  return versions.get(guide)?.mark ?? markOf(guide);
 }
 
 /** The path of a guide of the open lab; null when it can only be shared as a file. */
 export function guidePath(guide: Guide): string | null {
-  const own = ownPaths.get(guide);
-  return own === undefined ? `/${useShare.getState().home?.id ?? ''}/guide/${guide.id}` : own;
+  const version = versions.get(guide);
+  return version ? version.path : `/${useShare.getState().home?.id ?? ''}/guide/${guide.id}`;
 }
 
 /** Starts a guide of the open lab. */
@@ -86,8 +98,7 @@ export async function openOwnGuide(own: OwnGuide, name: string, mode: OpenMode =
   );
   if (!loaded || useShare.getState().home !== home) return;
   const guide = { id: 'own', title: own.title, stops: own.stops };
-  ownPaths.set(guide, loaded.path);
-  ownGuides.set(guide, own);
+  versions.set(guide, versionOfOwnGuide(own, loaded.path));
   await beginGuide(guide, mode, loaded.lab ?? home.lab);
   if (!loaded.lab || isOfOtherEngine(own))
     notify(
@@ -127,61 +138,61 @@ export async function openGuidePath(path: string): Promise<void> {
     else notify(read.problem, 'bad');
   }
   const { guide } = useGuide.getState();
-  if (!guide || guide === before || savesProgress) return;
-  const stored = await readResultCode(
-    encodedResult,
-    guide.id === 'own' ? guideFingerprint(guide) : null,
-    `${lab}/${guide.id}`,
-  );
-  if (!stored.ok) {
-    notify(`The result in the link was not opened: ${stored.problem}`, 'bad');
+  if (guide && guide !== before && !savesProgress) await openResult(guide, encodedResult);
+}
+
+/** Shows the result that follows `/r/` in the address of the open guide. */
+async function openResult(opened: Guide, code: string): Promise<void> {
+  const linked = versionOf(opened);
+  if (!linked) return;
+  const [, number, packed = ''] = /^(\d{1,3})\.([\w-]*)/.exec(code) ?? [];
+  const sent =
+    number === undefined
+      ? { ok: true as const, value: readFirstResult(code, linked) }
+      : await readResult({ version: Number(number), packed });
+  const read = sent.ok ? await readAnswers(sent.value, linked) : sent;
+  if (!sent.ok || !read.ok) {
+    notify(`The result in the link was not opened: ${read.ok ? '' : read.problem}`, 'bad');
     return;
   }
-  const result = migrateResult(stored.value, ownGuides.get(guide) ?? guide);
-  const answered =
-    result.mark === guideFingerprint(guide)
-      ? guide
-      : kind === 'guide' && (await openReleased(guide, result.mark));
-  const submittedWork = answered && readWork(answered, result.answers, result.tries, result.acts);
-  if (!answered && kind === 'guide')
-    notify(
-      `The answers in the link are for an unknown version of this ${guide.id}, so they were not judged.`,
-      'warn',
-    );
-  else if (!submittedWork)
-    notify('The answers in the link do not fit this guide, so it opens at its first slide.', 'bad');
-  else {
-    await goToSlide(answered.stops.length - 1);
-    if (await applyWork(answered, submittedWork)) useGuide.setState({ sender: result, showsResult: true });
-  }
+  const { version } = read.value;
+  const asksTheSame = questionsKey(version.guide) === questionsKey(linked.guide);
+  const guide = asksTheSame ? opened : await openAnswered(opened, { ...version, path: linked.path });
+  if (!guide) return;
+  const { work, claims } = moveAnswers(read.value, version.guide, guide);
+  await goToSlide(guide.stops.length - 1);
+  if (!(await applyWork(guide, work))) return;
+  const { right, judged } = useGuide.getState();
+  const changes = version.origin === 'result' ? describeChanges(version.guide, linked.guide) : [];
+  const remarks = [
+    changes.length > 0 && `It answers another version of this guide: ${changes.join('; ')}. ${CHECK_VERSION}`,
+    linked.id === null &&
+      'The questions are those in the student’s link. “Teach a class” compares them with yours.',
+    disputedKeys(verdictsOn(work, right, judged), claims).length > 0 &&
+      `The result claims another verdict. ${WHY_DISPUTED}`,
+  ].filter((remark) => remark !== false);
+  const { name, atSec } = sent.value;
+  useGuide.setState({ sender: { name, atSec, remarks }, showsResult: true });
 }
 
-/** Replaces the lab's guide with its released version that has this mark. @returns null when there is none */
-async function openReleased({ id }: Guide, mark: string): Promise<Guide | null> {
+/** Replaces the open guide with the version that a result answers. @returns null when it was not opened */
+async function openAnswered({ id }: Guide, version: GuideVersion): Promise<Guide | null> {
   const { home } = useShare.getState();
-  const released = home && (await loadReleasedGuide(home.id, id, mark));
-  const lab = released && (await labAtRevision(released, home.lab));
-  if (!lab || useShare.getState().home !== home) return null;
-  const guide = { id, title: released.title, stops: released.stops };
-  await beginGuide(guide, 'look', lab);
-  notify(`This is the ${id} as the student saw it. ${OTHER_VERSION}`, 'warn');
+  if (home?.id !== version.guide.lab) {
+    notify(
+      `The result in the link was not opened: its guide belongs to the lab ${version.guide.lab}.`,
+      'bad',
+    );
+    return null;
+  }
+  const lab = await labAtRevision(version.guide, home.lab);
+  if (useShare.getState().home !== home) return null;
+  const guide = { id, title: version.guide.title, stops: version.guide.stops };
+  versions.set(guide, version);
+  await beginGuide(guide, 'look', lab ?? home.lab);
+  if (version.origin === 'released' || !lab)
+    notify(`This is the ${version.id ?? 'guide'} as the student saw it. ${OTHER_VERSION}`, 'warn');
   return guide;
-}
-
-/**
- * Reads what follows `/r/`. Version 1 has the answers, and for a lab's guide its revision.
- * @param fingerprint the fingerprint of a user-made guide, which is itself in the link
- */
-async function readResultCode(
-  code: string,
-  fingerprint: string | null,
-  guide: string,
-): Promise<Checked<Omit<Result, 'atSec'> & { atSec: number | null }>> {
-  const [, version, packed = ''] = /^(\d{1,3})\.([\w-]*)/.exec(code) ?? [];
-  if (version !== undefined) return readResult(Number(version), packed);
-  const [, answers = '', revision = FIRST_REVISIONS[guide] ?? ''] =
-    /^([\dyn]*)(?:\.([\da-f]{8}))?/.exec(code) ?? [];
-  return { ok: true, value: { mark: fingerprint ?? revision, name: '', atSec: null, answers, tries: {} } };
 }
 
 /**
@@ -215,7 +226,7 @@ type OpenMode = 'begin' | 'goOn' | 'look';
 
 async function beginGuide(guide: Guide, mode: OpenMode, lab?: Lab): Promise<void> {
   const fingerprint = guideFingerprint(guide);
-  const saved = mode === 'goOn' ? progressToResume(guide, fingerprint, ownGuides.get(guide)) : null;
+  const saved = mode === 'goOn' ? progressToResume(guide, fingerprint, versions.get(guide)?.guide) : null;
   await startGuide(guide, saved?.index ?? 0, lab);
   if (saved && (await applyWork(guide, saved.work)) && !saved.isReload)
     notify('You go on where you were, with your answers.', 'calm', {

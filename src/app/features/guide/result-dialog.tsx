@@ -1,14 +1,14 @@
 /** The dialog that shows the result of a guide, and lets a student submit it. */
 import { useEffect, useState } from 'react';
+import { guideResultPath } from '../../../run/shared/guide-versions';
 import type { Guide } from '../../../scenario/formats/guides/guide';
-import { dateWords, resultCode, workCode } from '../../../scenario/formats/results/guide-result';
+import { dateWords, verdictsOn, workCode } from '../../../scenario/formats/results/guide-result';
 import { Dialog } from '../../../ui/dialog';
-import { useLab } from '../../state/run/store';
 import { CopyButton } from './copy-button';
 import styles from './dialogs.module.css';
 import { linkTo } from './link';
 import { useNameField } from './name-field';
-import { guideFingerprint, guidePath } from './open';
+import { versionOf } from './open';
 import { resultText, scoreOf, verdictsOf } from './result';
 import { useGuide } from '../../state/guide';
 import { VerdictLine } from './verdict-line';
@@ -38,6 +38,9 @@ export function ResultDialog({ guide }: { guide: Guide }) {
           ))}
           <b>{scoreOf(guide, state)}</b>
         </p>
+        {sender?.remarks.map((remark) => (
+          <p key={remark}>{remark}</p>
+        ))}
         <ol className={styles.stack}>
           {verdictsOf(guide, state).map((verdict, i) => (
             <li key={i}>
@@ -50,7 +53,9 @@ export function ResultDialog({ guide }: { guide: Guide }) {
         </ol>
         {sender ? (
           <div className={styles.buttons}>
-            <CopyButton text={resultText(guide, state, [senderDetails.join(', ')], [location.href])}>
+            <CopyButton
+              text={resultText(guide, state, [senderDetails.join(', '), ...sender.remarks], [location.href])}
+            >
               Copy as text
             </CopyButton>
           </div>
@@ -64,19 +69,22 @@ export function ResultDialog({ guide }: { guide: Guide }) {
 
 function SubmitResult({ guide }: { guide: Guide }) {
   const state = useGuide();
-  const labId = useLab((lab) => lab.labId);
   const { name, atSec, field } = useNameField();
   const [encoded, setEncoded] = useState<{ name: string; link: string } | null>(null);
-  const [answers, { tries, acts }] = [workCode(guide, state), state];
+  const { guesses, done, tries, acts, right, judged } = state;
   useEffect(() => {
+    const version = versionOf(guide);
+    if (!version) return undefined;
     let isNewest = true;
-    void resultCode({ mark: guideFingerprint(guide), name, atSec, answers, tries, acts }).then((code) => {
-      if (isNewest) setEncoded({ name, link: linkTo(`${guidePath(guide) ?? `/${labId}`}/r/${code}`) });
+    const answers = workCode(guide, { guesses, done });
+    const claims = verdictsOn({ guesses, acts }, right, judged);
+    void guideResultPath(version, { name, atSec, answers, tries, acts, claims }).then((path) => {
+      if (isNewest) setEncoded({ name, link: linkTo(path) });
     });
     return () => {
       isNewest = false;
     };
-  }, [guide, labId, name, atSec, answers, tries, acts]);
+  }, [guide, name, atSec, guesses, done, tries, acts, right, judged]);
   const link = encoded?.link ?? '';
   const lacksName = name === '' && guide.id === 'own';
   const disabledReason = lacksName ? 'Type your name first.' : encoded?.name === name ? null : 'One moment.';
@@ -94,7 +102,7 @@ function SubmitResult({ guide }: { guide: Guide }) {
       </div>
       <p className={styles.hint}>
         {lacksName && 'Type your name first. '}Send the link to your teacher, by mail or in a chat. It holds
-        your name, the date and your answers. This page sends nothing.
+        your name, the date, the questions and your answers. This page sends nothing.
       </p>
     </div>
   );

@@ -143,6 +143,9 @@ const stop = v.strictObject({
   notes: v.optional(textOf(GUIDE_LIMITS.notes)),
 });
 
+/** The parts of the form that a result's copy of its questions shares. */
+export const SLIDE_FORMS = { metricFact: FACTS.metric, fact, stop };
+
 export const guideForm = v.strictObject({
   faultline: v.literal('guide'),
   version: v.literal(GUIDE_VERSION),
@@ -197,7 +200,7 @@ export function checkGuide(content: unknown, whereabouts = NOWHERE): Checked<Own
 }
 
 /** The problems with a stop that its schema cannot express. */
-function stopProblem(one: Stop, next: Stop | undefined): string | null {
+export function stopProblem(one: Stop, next: Stop | undefined): string | null {
   const { run, task, question } = one;
   for (const words of [...(run?.inputs ?? []), ...(task ? [`0s ${task.does}`] : [])]) {
     const input = parseInput(words, 'i');

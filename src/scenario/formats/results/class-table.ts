@@ -2,21 +2,23 @@
 import { csvText, type CsvField } from '../csv';
 import { triedWords, type Guide, type OnCall, type Stop } from '../guides/guide';
 import { ENDING, judgedWords, knobWords, type Judged, type Rights } from '../guides/guide-goal';
-import { dateWords, oneLine, type Work } from './guide-result';
+import { dateWords, disputedKeys, oneLine, verdictsOn, WHY_DISPUTED } from './guide-result';
+import type { Answers } from './questions';
 import { counted } from '../../text/wording';
 
 /** A result as it was found. Those of version 1 have no name and no date. */
-export interface Handed {
+export interface Handed extends Answers {
   name: string;
   atSec: number | null;
-  work: Work;
+  /** It holds no verdicts to compare with, and an earlier simulator or other terms judged it for its student. */
+  mayDiffer?: boolean;
   /** Where it stands in the text. */
   place: string;
   /** The address that opens it; null when its guide is a file. */
   path: string | null;
 }
 
-export type Sender = Omit<Handed, 'work'>;
+export type Sender = Omit<Handed, keyof Answers>;
 
 export interface Marked extends Handed {
   /** The verdicts on its tries, by the index of their stop. */
@@ -29,6 +31,8 @@ export interface ClassResults {
   marked: readonly Marked[];
   /** The name in each further copy of a result. */
   copies: readonly string[];
+  /** Which questions the results answer. */
+  remarks: readonly string[];
 }
 
 export interface Column {
@@ -69,15 +73,22 @@ export interface ClassTable {
 
 interface Item<T = Marked> extends Pick<Column, 'kind' | 'says' | 'right'> {
   cell: (marked: T) => Omit<Cell, 'knobs'> & { knobs?: string };
+  /** The result claims that its student's page showed the opposite verdict. */
+  isDisputed?: (marked: T) => boolean;
 }
 
 function itemsOf({ question, task, goal, onCall }: Stop, index: number, rights: Rights): Item[] {
   const items: Item[] = [];
   const held = rights[index] ?? [];
+  const isDisputedAt =
+    (key: number) =>
+    ({ work, judged, claims }: Marked): boolean =>
+      disputedKeys(verdictsOn(work, rights, judged), claims).includes(key);
   if (question)
     items.push({
       kind: 'Question',
       says: question.asks,
+      isDisputed: isDisputedAt(index),
       right: held.map((i) => question.answers[i].text).join(' or ') || 'none of the answers',
       cell: ({ work: { guesses } }) =>
         index in guesses
@@ -101,6 +112,7 @@ function itemsOf({ question, task, goal, onCall }: Stop, index: number, rights: 
     items.push({
       kind: 'Goal',
       says: goal.says,
+      isDisputed: isDisputedAt(index),
       right: '',
       cell: ({ work, judged }) => {
         if (!(index in judged)) return { outcome: 'skipped', says: 'not tried' };
@@ -114,7 +126,9 @@ function itemsOf({ question, task, goal, onCall }: Stop, index: number, rights: 
         };
       },
     });
-  return onCall ? [...items, actsItem(onCall, rights[ENDING])] : items;
+  return onCall
+    ? [...items, { ...actsItem(onCall, rights[ENDING]), isDisputed: isDisputedAt(ENDING) }]
+    : items;
 }
 
 function actsItem({ acts }: OnCall, ending: readonly number[] = []): Item {
@@ -133,9 +147,10 @@ function keyOf(name: string): string {
   return name.normalize('NFKC').toLowerCase();
 }
 
-export function tableOf({ guide, rights, marked, copies }: ClassResults): ClassTable {
+export function tableOf({ guide, rights, marked, copies, remarks }: ClassResults): ClassTable {
   const items = guide.stops.flatMap((stop, index) => itemsOf(stop, index, rights));
-  return tableBy(guide.title, items, marked, copies);
+  const table = tableBy(guide.title, items, marked, copies);
+  return { ...table, remarks: [...remarks, ...table.remarks] };
 }
 
 /** A table with a column for each item. */
@@ -154,9 +169,10 @@ export function tableBy<T extends Sender>(
   const names = new Set<string>();
   const rows = ordered.map((one): Row => {
     const { name, atSec, place, path } = one;
-    const cells = items.map(({ cell }) => {
+    const cells = items.map(({ cell, isDisputed }) => {
       const { outcome, says, knobs = '' } = cell(one);
-      return { outcome, says: oneLine(says), knobs: oneLine(knobs) };
+      const claim = isDisputed?.(one) ? ` (the result claims ${outcome === 'good' ? 'no' : 'a'} point)` : '';
+      return { outcome, says: oneLine(says + claim), knobs: oneLine(knobs) };
     });
     const isReplaced = name !== '' && names.has(keyOf(name));
     names.add(keyOf(name));
@@ -172,7 +188,7 @@ export function tableBy<T extends Sender>(
   const students = counting.length;
   const [findings, remarks] = [
     findingsOf(columns, students),
-    [...remarksOf(rows, copies), ...refusedOf(counting, columns)],
+    [...remarksOf(rows, copies), ...refusedOf(counting, columns), ...doubtsOf(ordered, items)],
   ];
   return { title: oneLine(title), columns, rows, students, findings, remarks };
 }
@@ -207,6 +223,22 @@ function refusedOf(rows: readonly Row[], columns: readonly Column[]): string[] {
   return names.length > 0
     ? [`Attempts that broke a rule of the task get no point: ${names.join(', ')}.`]
     : [];
+}
+
+/** Names the students whose page showed other verdicts than the table, or may have. */
+function doubtsOf<T extends Sender>(marked: readonly T[], items: readonly Item<T>[]): string[] {
+  const namesOf = (isMeant: (one: T, item: Item<T>) => boolean | undefined): string =>
+    marked
+      .filter((one) => items.some((item) => isMeant(one, item)))
+      .map(({ name, place }) => name || place)
+      .join(', ');
+  const disputing = namesOf((one, { isDisputed }) => isDisputed?.(one));
+  const unsure = namesOf((one, { cell }) => one.mayDiffer && cell(one).outcome === 'bad');
+  return [
+    disputing !== '' && `These results claim another verdict: ${disputing}. ${WHY_DISPUTED}`,
+    unsure !== '' &&
+      `These results miss a point, which the other version of Faultline that made them may have given: ${unsure}.`,
+  ].filter((remark) => remark !== false);
 }
 
 function remarksOf(rows: readonly Row[], copies: readonly string[]): string[] {

@@ -1,17 +1,19 @@
-/** What a visitor has answered in a guide, as the end of a link. It holds no verdict: the run gives that. */
+/** What a visitor has answered in a guide, as the end of a link. Only the run gives points. */
 import * as v from 'valibot';
 import type { Checked } from '../../../patterns/reading/checked';
 import type { KnobValues } from '../../model/build';
 import { describeIssue, listOf, outlawProblem, textOf, wholeBetween } from '../checking';
 import { isOutage, type Guide } from '../guides/guide';
 import { GUIDE_LIMITS, type OwnGuide } from '../guides/guide-file';
+import { ENDING, type Judged, type Rights } from '../guides/guide-goal';
 import { knobs } from '../links/moment';
 import { migrateTry } from '../migrations/stored-runs';
-import { pack, unpack } from '../pack';
 import { digitsOf, FIRST_HASHED_ENGINE, guideRevision } from '../revision';
+import { seal, unseal } from '../seal';
+import type { Packed } from './result-links';
 
-/** Results of version 1 are the answers alone, and do not name their version. */
-export const RESULT_VERSION = 2;
+/** Version 1 is the answers alone. Version 2 adds name and date, and version 3 what the student was asked and shown. */
+export const RESULT_VERSION = 3;
 export const NAME_LENGTH = 80;
 
 export interface Work {
@@ -25,6 +27,9 @@ export interface Work {
   acts?: readonly number[];
 }
 
+/** Whether a question or goal earned its point, by the index of its stop. `ENDING` is the key of an outage's acts. */
+export type Verdicts = Readonly<Record<number, boolean>>;
+
 export interface Result {
   /** See `markOf`. */
   mark: string;
@@ -35,6 +40,10 @@ export interface Result {
   answers: string;
   tries: Work['tries'];
   acts?: Work['acts'];
+  /** The verdicts that the visitor's page showed. */
+  claims?: Verdicts;
+  /** Not yet checked: see `carried-guide.ts`. There is none when the link has the whole guide. */
+  carried?: unknown;
 }
 
 /** The released marks of the two Slack outages were computed with words of their facts, and results carry them. */
@@ -77,7 +86,8 @@ export function migrateResult<T extends Pick<Result, 'mark' | 'tries'>>(
   return { ...result, mark: markOf(guide), tries: Object.fromEntries(tries) };
 }
 
-function sorted(data: unknown): unknown {
+/** Data whose JSON does not depend on the order of its fields. */
+export function sorted(data: unknown): unknown {
   if (typeof data !== 'object' || data === null) return data;
   if (Array.isArray(data)) return data.map(sorted);
   const fields = Object.entries(data).filter(([, value]) => value !== undefined);
@@ -111,13 +121,39 @@ export function readWork(
   return { guesses, done, tries, ...(acts && { acts }) };
 }
 
+/** The verdicts on all that was answered or tried, as far as the runs have given them. */
+export function verdictsOn(
+  { guesses, acts = [] }: Pick<Work, 'guesses' | 'acts'>,
+  rights: Rights,
+  judged: Readonly<Record<number, Judged>>,
+): Verdicts {
+  const verdicts: Record<number, boolean> = {};
+  for (const [key, right] of Object.entries(rights)) {
+    const index = Number(key);
+    if (index in guesses) verdicts[index] = right.includes(guesses[index]);
+    if (index === ENDING && acts.length > 0) verdicts[index] = acts.some((act) => right.includes(act));
+  }
+  for (const [index, { isMet }] of Object.entries(judged)) verdicts[Number(index)] = isMet;
+  return verdicts;
+}
+
+/** The keys of the verdicts that a result claims otherwise. */
+export function disputedKeys(verdicts: Verdicts, claims: Verdicts = {}): number[] {
+  return Object.keys(verdicts)
+    .map(Number)
+    .filter((key) => key in claims && claims[key] !== verdicts[key]);
+}
+
+export const WHY_DISPUTED =
+  'The points are those of today’s run. Another version of Faultline may have shown other figures, or the link was edited.';
+
 /** A text on one line, without the characters that steer a terminal or turn the direction of writing. */
 export function oneLine(text: string): string {
   return text.replace(/[\s\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, ' ').trim();
 }
 
 const LATEST_SEC = 1e11;
-const MOST_ACTS = 20;
+export const MOST_ACTS = 20;
 
 const written = v.strictObject({
   g: textOf(8),
@@ -126,12 +162,39 @@ const written = v.strictObject({
   a: textOf(2 * GUIDE_LIMITS.stops),
   k: listOf(v.strictTuple([wholeBetween(0, GUIDE_LIMITS.stops), knobs]), GUIDE_LIMITS.stops, 'tries'),
   o: v.optional(listOf(wholeBetween(0, MOST_ACTS), MOST_ACTS, 'acts')),
+  v: v.optional(
+    listOf(
+      v.strictTuple([wholeBetween(ENDING, GUIDE_LIMITS.stops), v.boolean()]),
+      GUIDE_LIMITS.stops + 1,
+      'verdicts',
+    ),
+  ),
+  q: v.optional(v.unknown()),
 });
 
 /** The short form of a result: plain data for JSON. */
-export function writeResult({ mark, name, atSec, answers, tries, acts = [] }: Result): object {
-  const k = Object.entries(tries).map(([index, turned]) => [Number(index), turned]);
-  return { g: mark, n: name, t: atSec, a: answers, k, ...(acts.length > 0 && { o: acts }) };
+export function writeResult({
+  mark,
+  name,
+  atSec,
+  answers,
+  tries,
+  acts = [],
+  claims,
+  carried,
+}: Result): object {
+  const pairsOf = (values: object): unknown[] =>
+    Object.entries(values).map(([index, value]: [string, unknown]) => [Number(index), value]);
+  return {
+    g: mark,
+    n: name,
+    t: atSec,
+    a: answers,
+    k: pairsOf(tries),
+    ...(acts.length > 0 && { o: acts }),
+    ...(claims && { v: pairsOf(claims) }),
+    ...(carried !== undefined && { q: carried }),
+  };
 }
 
 export function checkResult(content: unknown): Checked<Result> {
@@ -139,30 +202,32 @@ export function checkResult(content: unknown): Checked<Result> {
   if (outlaw !== null) return { ok: false, problem: outlaw };
   const read = v.safeParse(written, content, { abortEarly: true });
   if (!read.success) return { ok: false, problem: describeIssue(read.issues[0], 'result') };
-  const { g: mark, n, t: atSec, a: answers, k, o: acts } = read.output;
+  const { g: mark, n, t: atSec, a: answers, k, o: acts, v: claims, q: carried } = read.output;
   const tries = Object.fromEntries(k);
-  return { ok: true, value: { mark, name: oneLine(n), atSec, answers, tries, ...(acts && { acts }) } };
+  return {
+    ok: true,
+    value: {
+      mark,
+      name: oneLine(n),
+      atSec,
+      answers,
+      tries,
+      ...(acts && { acts }),
+      ...(claims && { claims: Object.fromEntries(claims) }),
+      ...(carried !== undefined && { carried }),
+    },
+  };
 }
 
-const CHECK_DIGITS = 8;
-
-/** What follows `/r/`: `2.<packed>.e`. Digits before the JSON show whether a character has changed on the way. */
-export async function resultCode(result: Result): Promise<string> {
-  const json = JSON.stringify(writeResult(result));
-  return `${RESULT_VERSION}.${await pack(digitsOf(json) + json)}.e`;
+/** What follows `/r/`: `3.<packed>.e`. */
+export function resultCode(result: Result): Promise<string> {
+  return seal(RESULT_VERSION, writeResult(result));
 }
 
 /** Reads the packed part of a result. A problem is the end of a sentence. */
-export async function readResult(version: number, packed: string): Promise<Checked<Result>> {
-  if (version > RESULT_VERSION) return { ok: false, problem: 'a newer version of Faultline has made it.' };
-  const text = await unpack(packed);
-  const json = text.ok ? text.value.slice(CHECK_DIGITS) : '';
-  try {
-    if (text.ok && text.value.startsWith(digitsOf(json))) return checkResult(JSON.parse(json));
-  } catch {
-    // The digits are right, but no page has written them.
-  }
-  return { ok: false, problem: 'it is cut off or damaged.' };
+export async function readResult(code: Packed): Promise<Checked<Result>> {
+  const content = await unseal(code, RESULT_VERSION);
+  return content.ok ? checkResult(content.value) : content;
 }
 
 /** `2026-03-09 14:05`, in the time zone of this machine. */

@@ -36,7 +36,7 @@ export interface FoundLinks {
 }
 
 const LINK =
-  /(?:#\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})|\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})(?=\/g\/\d|\/guide\/|\/r\/\d\.)|(?=\/g\/\d{1,3}\.|\/r\/2\.))(?:\/stage)?(?:\/g\/(\d{1,3})\.([\w-]*)(?:\.e)?|\/guide\/(tour|talk))?(?:\/r\/(?:(\d{1,3})\.([\w-]*)|([\dyn]{0,130}(?:\.[\da-f]{8})?)))?/g;
+  /(?:#\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})|\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})(?=\/g\/\d|\/guide\/|\/r\/\d\.)|(?=\/g\/\d{1,3}\.|\/r\/[23]\.))(?:\/stage)?(?:\/g\/(\d{1,3})\.([\w-]*)(?:\.e)?|\/guide\/(tour|talk))?(?:\/r\/(?:(\d{1,3})\.([\w-]*)|([\dyn]{0,130}(?:\.[\da-f]{8})?)))?/g;
 const SCORE = /\d+ of \d+ (predictions? right|tasks? done|goals? met)/;
 
 export async function findLinks(text: string): Promise<FoundLinks> {
