@@ -73,6 +73,26 @@ it.each([
     'undefined',
     ['has a function as its value'],
   ],
+  [
+    'node.disk.set("k", { a: 1, f() {} }); console.log(node.disk.get("k"))',
+    '{"a":1}',
+    ['has a function in the field "f"'],
+  ],
+  [
+    'node.on("x", (body) => console.log(body.all)); node.send(node.id, { type: "x", all: [() => 1] })',
+    '[null]',
+    ['has a function at index 0'],
+  ],
+  [
+    'node.disk.set(new Date(1), 2); console.log(node.disk.get(new Date(5)))',
+    '2',
+    ['key in line 1 is a date'],
+  ],
+  [
+    'node.disk.set(["a", {}], 2); console.log(node.disk.get(["a", { b: 1 }]))',
+    '2',
+    ['key in line 1 is an object'],
+  ],
   ['node.disk.set({ a: 1 }, 2); console.log(node.disk.get({ b: 1 }))', '2', ['key in line 1 is an object']],
   [
     'node.disk.set("k", [/a/, Infinity, new Date(5)]); const [a, b, c] = node.disk.get("k"); console.log(a, b, +c)',

@@ -43,6 +43,7 @@ for (const [type, what, result, cure] of [
   [DataView, 'a DataView', EMPTIED, 'use [...new Uint8Array(view.buffer)]'],
   [Iterator, 'an iterator', EMPTIED, 'use [...iterator]'],
   [RegExp, 'a RegExp', EMPTIED, 'use regexp.source'],
+  [Function, 'a function', 'drops it', 'use what it returns'],
   [Error, 'an Error', 'drops its message', 'use error.message and error.code'],
 ])
   define(type.prototype, {
@@ -74,14 +75,15 @@ function firstNull(value, json) {
       if (one === null) left--;
       else if (typeof one === 'number' && !Number.isFinite(one)) return [String(field), one];
       else if (one === undefined && typeof field === 'number') [found, left] = [[`${field}`, one], left - 1];
-      else if (typeof one === 'object' && !one.toJSON) queue.push(one);
+      else if (typeof one === 'object' && typeof one.toJSON !== 'function') queue.push(one);
     }
   return found;
 }
 
 /** Notes the changes to a message that the disk avoids with its tags. @param {unknown} value @param {string} json */
 function noteUntagged(value, json) {
-  if (dateField) noteChange('a Date', dateField, 'turns it into a string', 'use date.getTime()');
+  if (dateField !== undefined)
+    noteChange('a Date', dateField, 'turns it into a string', 'use date.getTime()');
   const lost = json.includes('null') && firstNull(value, json);
   if (!lost) return;
   const cure = lost[1] === undefined ? 'use null' : 'use a finite number or null';
@@ -106,21 +108,26 @@ export function messageJson(body, isWritten) {
   }
 }
 
-/** On the disk, an object with this field stands for a value that JSON would change. */
+/** On the disk, an object with this field stands for a value that JSON would change. A program's own is put in a list. */
 const TAG = '$js';
 
 /** @this {Record<string, unknown>} @param {string} field @param {unknown} value */
 function tagged(field, value) {
   const own = this[field];
   if (own instanceof Date) return { [TAG]: 'Date', ms: `${own.getTime()}` };
+  if (typeof value === 'object' && value !== null && Object.hasOwn(value, TAG) && !Array.isArray(value))
+    return { ...value, [TAG]: [Reflect.get(value, TAG)] };
   const isLost =
     typeof value === 'number' ? !Number.isFinite(value) : value === undefined && Array.isArray(this);
   return isLost ? { [TAG]: `${value}` } : value;
 }
 
-/** @param {string} _field @param {Record<string, string> | null} value */
+/** @param {string} _field @param {Record<string, unknown> | null} value */
 function untagged(_field, value) {
+  // `parse` leaves a hole in a list for each `undefined`.
+  if (Array.isArray(value)) return [...value];
   const tag = value?.[TAG];
+  if (Array.isArray(tag)) return { ...value, [TAG]: tag[0] };
   if (tag === 'Date') return new Date(Number(value?.ms));
   return tag === 'undefined' ? undefined : /^(-?Infinity|NaN)$/.test(`${tag}`) ? Number(tag) : value;
 }
@@ -132,11 +139,9 @@ export function diskJson(value) {
   dateField = undefined;
   try {
     const json = stringify(value) ?? '';
-    if (typeof value === 'function' && !json)
-      noteChange('a function', '', 'omits it, which deletes the key', 'store what it returns');
-    if (dateField !== undefined || (json.includes('null') && firstNull(value, json)))
-      return stringify(value, tagged);
-    return json;
+    const needsTags =
+      dateField !== undefined || json.includes(TAG) || (json.includes('null') && firstNull(value, json));
+    return needsTags ? stringify(value, tagged) : json;
   } finally {
     writing = '';
   }

@@ -164,14 +164,20 @@ function store(key, value, line) {
   effect('d\t' + line + '\t' + stringify(name) + '\t' + json);
 }
 
+/** @param {string} what */
+function warnOfKey(what) {
+  const line = nearest();
+  warn(line, 'key', `The disk key${inLine(line)} is ${what}.`);
+}
+
 /** @param {unknown} key */
 function keyOf(key) {
   const name = String(key);
-  if (name === '[object Object]' && name !== key) {
-    const line = nearest();
-    const text = `The disk key${inLine(line)} is an object. All plain objects are the same key: use JSON.stringify(key).`;
-    warn(line, 'key', text);
-  }
+  if (typeof key !== 'object') return name;
+  if (key instanceof Date)
+    warnOfKey('a date. All dates within a second are the same key: use date.getTime()');
+  else if (/\[object \w+\]/.test(name))
+    warnOfKey('an object. All plain objects are the same key: use JSON.stringify(key)');
   return name;
 }
 
