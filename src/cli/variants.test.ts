@@ -22,7 +22,7 @@ it('lists every variant, and starts it with the settings of its address', async 
     for (const variant of variants) {
       const result = await printed(labId, '--variant', variant.id, '--until=100ms');
       expect(result.knobs).toEqual(knobsOfVariant(lesson, variant));
-      expect(run(labId, { variant: variant.id, until: '100ms' })).toEqual(result);
+      expect(run(labId, { variant: variant.id, until: '100ms' })).toEqual({ ...result, notes: [] });
     }
   }
 });

@@ -18,6 +18,11 @@ const { labs, linkTo, run, search, sweep, UsageError } = library;
 
 const printed = async (...words: string[]): Promise<unknown> =>
   JSON.parse((await sim(...words, '--json')).out);
+async function printedWithNotes(...words: string[]): Promise<unknown> {
+  const { out, err } = await sim(...words, '--json');
+  return { ...(JSON.parse(out) as object), notes: err.split('\n').filter(Boolean) };
+}
+
 const STALE = {
   outcome: 'invariant:no-stale-read',
   set: { 'app.updatesInsteadOfDeleting': true },
@@ -61,7 +66,7 @@ describe('what --json prints is returned', () => {
 
   it('by run', async () => {
     expect(run('raft', { seed: 7, until: '20s', inputs: ['5s crash s1'], set: undefined })).toStrictEqual(
-      await printed('run', 'raft', '--seed=7', '--until=20s', '--input=5s crash s1'),
+      await printedWithNotes('run', 'raft', '--seed=7', '--until=20s', '--input=5s crash s1'),
     );
   });
 
@@ -74,7 +79,8 @@ describe('what --json prints is returned', () => {
       '--workers=1',
     );
     const both = [search('cache-patterns', STALE), search(own, { ...STALE, promises: ['no-stale-read'] })];
-    expect(await Promise.all(both)).toStrictEqual([found, found]);
+    const results = await Promise.all(both);
+    expect(results.map(({ notes: _, ...result }) => result)).toStrictEqual([found, found]);
   });
 
   it('by sweep', async () => {
@@ -96,7 +102,7 @@ describe('what --json prints is returned', () => {
       '--workers=1',
       '--json',
     );
-    expect(runs.map((one) => JSON.stringify(one))).toEqual(out.trim().split('\n'));
+    expect(runs.map(({ notes: _, ...one }) => JSON.stringify(one))).toEqual(out.trim().split('\n'));
   });
 
   it('for a scenario, which stays as it is', async () => {
@@ -104,10 +110,37 @@ describe('what --json prints is returned', () => {
     const text = JSON.stringify(scenario);
     const file = fileOf('own.json', text);
     expect({ ...run(scenario, { until: '2s', set: STALE.set }), lab: file }).toStrictEqual(
-      await printed('run', file, '--until=2s', '--set=app.updatesInsteadOfDeleting=true'),
+      await printedWithNotes('run', file, '--until=2s', '--set=app.updatesInsteadOfDeleting=true'),
     );
     expect(JSON.stringify(scenario)).toBe(text);
   });
+});
+
+/** The paths of the fields that JSON or a copy would miss. */
+function hiddenFieldsOf(value: unknown, path = ''): string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(Object.getOwnPropertyDescriptors(value)).flatMap(([name, field]) => {
+    if (Array.isArray(value) && name === 'length') return [];
+    return field.enumerable && 'value' in field
+      ? hiddenFieldsOf(field.value, `${path}.${name}`)
+      : `${path}.${name}`;
+  });
+}
+
+it('hides no field of a result, so JSON keeps the notes', async () => {
+  const options = { until: '1s', inputs: ['5s crash s1'] };
+  const few = { seeds: '1..1', workers: 1 };
+  const results = [
+    run('raft', { ...options, signals: true }),
+    await sweep('raft', { ...options, ...few }),
+    await search('cache-patterns', { ...STALE, ...few, until: '1ms', set: { 'links.latencyMs': '1.000' } }),
+    await library.compare('retries', { ...few, situation: 'overload', with: { spike: 5 } }),
+  ];
+  expect(hiddenFieldsOf([labs(), results])).toEqual([]);
+  for (const result of results) {
+    expect(result.notes).toHaveLength(1);
+    expect(JSON.stringify(result)).toContain(`"notes":${JSON.stringify(result.notes)}`);
+  }
 });
 
 it('notes what had no effect in the result of that call, and prints nothing', async () => {

@@ -1,4 +1,4 @@
-/** The public API of the `faultline` package. Results are what the command line prints with `--json`. */
+/** The public API of the `faultline` package. Results are what the command line prints with `--json`, and `notes`. */
 import { tmpdir } from 'node:os';
 import { checkSweep } from '../run/sweep/sweep';
 import { OF_COMPARE, OWN_NAME, readOptions, readSimulate, readSystem } from './arguments';
@@ -100,8 +100,11 @@ export async function search(system: unknown, ...given: unknown[]): Promise<Sear
  * Runs every value of up to two knobs with every seed. The first knob changes slowest, and the seed fastest.
  * Rejects with a `UsageError` for wrong input.
  */
-export function sweep(system: string | Scenario, options?: SweepOptions): Promise<SweepRun[] & Noted>;
-export async function sweep(system: unknown, ...given: unknown[]): Promise<SweepRun[] & Noted> {
+export function sweep(
+  system: string | Scenario,
+  options?: SweepOptions,
+): Promise<(SweepRun & Noted)[] & Noted>;
+export async function sweep(system: unknown, ...given: unknown[]): Promise<(SweepRun & Noted)[] & Noted> {
   const { host, noted } = beginCall();
   const endGuard = guardThisThread();
   try {
@@ -118,7 +121,8 @@ export async function sweep(system: unknown, ...given: unknown[]): Promise<Sweep
       throw new UsageError(`sweep returns at most ${MOST_RUNS} runs, not ${count}: divide it with shard.`);
     const runs: SweepRun[] = [];
     await makeRuns(host, planned, [], (summary) => runs.push(madeWith(found, printed(summary))));
-    return noted(runs);
+    // JSON leaves out the fields of a list, so each run has the notes too.
+    return noted(runs.map(noted));
   } catch (error) {
     throw forCaller(error);
   } finally {
@@ -187,12 +191,12 @@ export async function simulate(...given: unknown[]): Promise<SimulateResult> {
 }
 
 /** The host of one call, and the function that adds its notes to its result. */
-function beginCall(): { host: Host; noted: <T>(result: T) => T & Noted } {
+function beginCall(): { host: Host; noted: <T extends object>(result: T) => T & Noted } {
   const notes: string[] = [];
   const thread = new URL(/* @vite-ignore */ 'thread.js', import.meta.url);
   return {
     host: { catalogue: wholeCatalogue, note: (sentence) => notes.push(sentence), thread },
-    noted: <T>(result: T) => Object.defineProperty(result, 'notes', { value: notes }) as T & Noted,
+    noted: (result) => Object.assign(result, { notes: [...notes] }),
   };
 }
 

@@ -305,10 +305,7 @@ export interface SimulateResult {
 }
 
 export interface Noted {
-  /**
-   * What the command line says on standard error, such as that an input had no effect. The field is not enumerable:
-   * JSON and comparisons leave it out.
-   */
+  /** What the command line says on standard error, such as that an input had no effect. */
   readonly notes: readonly string[];
 }
 
