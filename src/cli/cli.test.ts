@@ -230,7 +230,10 @@ describe('what is wrong with the words is said in one sentence', () => {
     [['check', 'raft', 'saga'], /^"saga" is one argument too many/],
     [['merge', 'a.jsonl', '--port', '1'], /^merge has no option --port/],
     [['run', 'raft', '--until', '2000000h'], /^--until must be at most 720h, not "2000000h"\.$/],
-    [['run', 'load-balancing', '--set', 'clients.ratePerSec=10ms'], /ratePerSec .* not "10ms"\.$/],
+    [
+      ['run', 'load-balancing', '--set', 'clients.ratePerSec=10ms'],
+      /ratePerSec .* not "10ms": “ms” is no unit for it\.$/,
+    ],
   ])('%j', async (words, sentence) => {
     const { code, out, err } = await sim(...words);
     expect([code, out]).toEqual([2, '']);

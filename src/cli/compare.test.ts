@@ -11,7 +11,7 @@ it('prints the cells that the library returns, and they equal plain runs', { tim
   const result = JSON.parse(out) as CompareResult;
   const set = { 'clients.ratePerSec': 10 };
   expect(err).toBe('');
-  expect(await compare('retries', { seeds: '3..4', workers: 1, set })).toEqual(result);
+  expect(await compare('retries', { seeds: '3..4', workers: 1, set })).toEqual({ ...result, notes: [] });
   const outage = result.situations.find(({ id }) => id === 'short-outage');
   expect(outage).toMatchObject({ figure: 'failed requests', better: 'lower' });
   const inputs = ['11s..12.2s set api.failureRatio 1'];
@@ -50,7 +50,10 @@ it('takes numbers, which equal their settings and go into the link', { timeout: 
   ];
   const result = JSON.parse((await sim('compare', ...words, '--json')).out) as CompareResult;
   const options = { seeds: '3..4', workers: 1, situation: 'occasional-errors' };
-  expect(await compare('retries', { ...options, with: { load: 0.35, 'error-rate': '2 %' } })).toEqual(result);
+  expect(await compare('retries', { ...options, with: { load: 0.35, 'error-rate': '2 %' } })).toEqual({
+    ...result,
+    notes: [],
+  });
   expect(result.situations).toMatchObject([
     {
       ...{ summary: '35 % busy; 2 % of calls fail; deadline 1 s', notice: null, distances: 'slowed' },
@@ -117,9 +120,9 @@ it('says which of two values for one setting counts', async () => {
 });
 
 it.each([
-  ['--with=load=35', 'The load must be from 5 % to 100 %, not 3,500 %.'],
-  ['--with=load=3s', 'The load must be from 5 % to 100 %, not “3s”.'],
-  ['--with=timeout=20%', 'The timeout must be from 50 ms to 60 s, not “20%”.'],
+  ['--with=load=35', 'The load must be from 5 % to 100 %, not 3,500 %: for 35 %, write 35%.'],
+  ['--with=load=3s', 'The load must be from 5 % to 100 %, not “3s”: “s” is no unit for it.'],
+  ['--with=timeout=20%', 'The timeout must be from 50 ms to 60 s, not “20%”: “%” is no unit for it.'],
   ['--with=queue=1.5', 'The queue capacity must be a whole number from 0 to 10,000, not 1.5.'],
   ['--with=stall=', 'The stall must be from 100 ms to 60 s, not “”.'],
   ['--with=load', '--with must look like load=35%, not "load".'],
@@ -132,7 +135,7 @@ it.each([
     'There is no situation called “storm”; this system has occasional-errors, short-outage, thundering-herd, overload.',
   ],
   ['--vary=lode', 'There is no number or setting called “lode”; this system has error-rate, load, deadline,'],
-  ['--vary=load=10%', 'A curve takes 2 to 50 values with commas between them, not 1.'],
+  ['--vary=load=10%', 'A curve takes 2 to 50 values, not 1.'],
   ['--vary=load=10%,200%', 'The load must be from 5 % to 100 %, not 200 %.'],
   ['--vary=api.workers=1,2.5', 'must be a whole number from 1 to '],
   ['--vary=clients.retry', 'clients.retry is no number, so it has no curve.'],

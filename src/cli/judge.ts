@@ -18,6 +18,7 @@ import { applyKnobs } from '../scenario/model/build';
 import { builtIn, loadParts } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { quoted } from '../scenario/text/words';
+import { readWhole } from '../scenario/text/number';
 import { COMMAND } from './command';
 import { isFile, openFile } from './file';
 import { note } from './note';
@@ -26,7 +27,7 @@ const print = (lines: readonly string[]): void => void process.stdout.write(`${l
 const asJson = (data: unknown): string[] => [JSON.stringify(data, null, 2)];
 
 async function openChallenge(word: string): Promise<Challenge> {
-  const ours = CHALLENGES.find(({ id }, i) => id === word.toLowerCase() || i + 1 === Number(word));
+  const ours = CHALLENGES.find(({ id }, i) => id === word.toLowerCase() || i + 1 === readWhole(word));
   if (!ours && !isFile(word))
     throw new UsageError(
       `There is no challenge called ${word}; there are ${CHALLENGES.map(({ id }) => id).join(', ')}.`,

@@ -1,9 +1,11 @@
 /** Reads the options that only `report` has. */
-import { parseDurationUs, US_PER_MS } from '../kernel/shared/time';
+import { US_PER_MS } from '../kernel/shared/time';
 import { UsageError } from '../library/usage-error';
 import { LIMIT_MS } from '../report/shared/report';
 import { readTypedSlo } from '../report/shared/typed-slo';
 import type { Slo } from '../scenario/system/slo';
+import { splitList } from '../scenario/text/list';
+import { parseDurationUs } from '../scenario/text/number';
 import type { LinkWords } from './links';
 
 export interface ReportWords extends LinkWords {
@@ -36,12 +38,16 @@ export function readLimit(text: string | undefined): number | undefined {
 }
 
 function readSloOption(text: string): Slo {
-  const values = text.split(',');
+  const values = splitList(text);
   const [successPercent, latencyMs, recoverySec = ''] = values;
   // With the % sign, 99,9%,200ms is not mistaken for 99 % within 9 ms.
-  if (values.length < 2 || values.length > 3 || !successPercent.trim().endsWith('%'))
+  if (values.length < 2 || values.length > 3 || !successPercent.endsWith('%'))
     throw new UsageError(
       `--slo must be a success rate, a latency limit and perhaps a recovery time, such as ${SLO_EXAMPLE} or ${SLO_EXAMPLE},30s, not "${text}".`,
+    );
+  if (!text.includes(';') && /\d,\d/.test(text))
+    throw new UsageError(
+      `In --slo "${text}", a comma could be part of a number. Give each value its unit, and with decimal commas write 99,9%;1,5s.`,
     );
   const read = readTypedSlo({ successPercent, latencyMs, recoverySec });
   if ('problem' in read) throw new UsageError(`--slo: ${read.problem}`);

@@ -1,14 +1,23 @@
 // @quick
 /** Commands as people type them: values are read, and what has no effect is said. */
 import { readFileSync } from 'node:fs';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
+import { samples } from '../kernel/testing/effort';
 import { lab } from '../labs/load-balancing/lab';
 import { part, systemOf } from '../labs/testing/own-system';
+import { labCalled, labOf, lessonOf, wholeCatalogue } from '../library/at-hand';
+import { readComparison } from '../library/compare';
+import { readCurves } from '../library/curves';
+import type { Host } from '../library/host';
+import { readSweep } from '../library/sweep';
+import { UsageError } from '../library/usage-error';
 import type { RunSummary } from '../run/metrics/view';
 import { fileOf, sim } from './testing/sim';
 
 vi.setConfig({ testTimeout: 60_000 });
 
+const host: Host = { catalogue: wholeCatalogue, note: vi.fn(), thread: new URL(import.meta.url) };
 const RUN = ['run', 'load-balancing', '--until', '1s'];
 const each = (option: string, ...values: string[]): string[] => values.flatMap((value) => [option, value]);
 
@@ -37,7 +46,7 @@ describe('values', () => {
   });
 
   it('of a sweep may have units', async () => {
-    const vary = each('--vary', 'servers.failureRatio=0%..10%:5%', 'servers.serviceTimeMs=0,5;1s');
+    const vary = each('--vary', 'servers.failureRatio=0%..10%:5%', 'servers.serviceTimeMs=0,5ms;1s');
     const { out } = await sim(
       'sweep',
       'load-balancing',
@@ -59,6 +68,121 @@ describe('values', () => {
         [ratio, 0.5],
         [ratio, 1000],
       ]),
+    );
+  });
+});
+
+describe('a number', () => {
+  it.each([
+    ['2k/s', 2000],
+    ['1.5k req/s', 1500],
+    ['1e3/s', 1000],
+    ['90/min', 1.5],
+  ])('%s is the same rate in a setting and in an input', (text, rate) => {
+    const words = { set: [`clients.ratePerSec=${text}`], input: [`0s set clients.ratePerSec ${text}`] };
+    const { knobs, inputs } = readSweep(host, labCalled('retries'), words).plan;
+    expect([knobs, inputs[0].args]).toEqual([{ 'clients.ratePerSec': rate }, [rate]]);
+  });
+
+  it('of a comparison may have a factor and a unit', () => {
+    const numberOf = (id: string, text: string): unknown => {
+      const { numbers } = readComparison(host, id, labOf(id), lessonOf(id), { with: [text] }).comparison;
+      return Object.values(numbers)[0];
+    };
+    expect(numberOf('cache-stampede', 'traffic=2k/s')).toBe(2000);
+    expect(['30', '30min', '1.5h'].map((text) => numberOf('job-scheduler', `outage=${text}`))).toEqual([
+      30, 30, 90,
+    ]);
+  });
+
+  it('that its setting cannot take exactly is named with the value that runs', () => {
+    const id = 'zero-trust';
+    const { notes } = readComparison(host, id, labOf(id), lessonOf(id), { with: ['lifetime=2.2s'] });
+    expect(notes[0]).toContain('2.2 s, which runs as 2 s');
+  });
+
+  it.each([
+    ['run retries --set clients.ratePerSec=2kb/s', 'not "2kb/s": “kb/s” is no unit for it.'],
+    ['run retries --set clients.ratePerSec=0x10', 'must be a number from '],
+    ['compare cache-stampede --with traffic=100ms/s', '“ms/s” is no unit for it.'],
+    ['sweep retries --seeds 1..1.000', '--seeds must be a range'],
+    ['report retries --slo 99%,1,5s', 'a comma could be part of a number'],
+  ])('is refused in %s', async (command, cause) => {
+    const { code, err } = await sim(...command.split(' '));
+    expect([code, err]).toEqual([2, expect.stringContaining(cause)]);
+  });
+});
+
+describe('a list', () => {
+  /** The values, or the sentence that refuses them. */
+  function outcomeOf(read: () => unknown): unknown {
+    try {
+      return read();
+    } catch (error) {
+      if (error instanceof UsageError) return error.message;
+      throw error;
+    }
+  }
+
+  function inCompare(id: string, situation: string, varied: string): unknown {
+    const plan = readComparison(host, id, labOf(id), lessonOf(id), { situation });
+    return outcomeOf(() => readCurves(host, plan, [varied])[0].onlyValues);
+  }
+
+  it.each([
+    ['retries', 'overload', 'load=0,2;0,4', [0.2, 0.4]],
+    ['retries', 'overload', 'timeout=1,5s;2,5s', [1500, 2500]],
+    ['retries', 'overload', 'load=0.2..0.6:0.2', [0.2, 0.4, 0.6]],
+    ['retries', 'overload', 'load=10%..12%:1%', [0.1, 0.11, 0.12]],
+    ['retries', 'overload', 'api.workers=1..4', [1, 2, 3, 4]],
+    [
+      'cache-patterns',
+      'cache-crash',
+      'keys=1,500,2,500',
+      expect.stringMatching(/500 twice\. Put semicolons/),
+    ],
+    ['cqrs', 'lag-freshness', 'lag=1,5,2,5', expect.stringMatching(/5 twice\. Put semicolons/)],
+    ['zero-trust', 'theft', 'lifetime=2s,2.2s', expect.stringContaining('2 s and 2.2 s give the same run')],
+    ['cqrs', 'lag-freshness', 'lag=1,2,5s', expect.stringContaining('2 could mean 2s')],
+  ])('of %s in %s: %s', (id, situation, varied, expected: unknown) => {
+    expect(inCompare(id, situation, varied)).toEqual(expected);
+  });
+
+  it.each(['servers.present', 'servers.workers'])('of whole numbers for %s may have any order', (target) => {
+    const { plan } = readSweep(host, labCalled('load-balancing'), { vary: [`${target}=4,2,8`] });
+    expect(plan.axes[0].values).toEqual([4, 2, 8]);
+  });
+
+  it('gives the same values, or the same refusal, in sweep and compare', async () => {
+    const word = fc.constantFrom(
+      '1',
+      '2',
+      '5',
+      '10',
+      '40',
+      '500',
+      '1,5',
+      '2.5',
+      '3ms',
+      '1s',
+      '0,5 s',
+      '1k',
+      '7..9',
+    );
+    const lists = fc
+      .tuple(fc.array(word, { minLength: 2, maxLength: 4 }), fc.constantFrom(',', ', ', ';'))
+      .map(([words, separator]) => `links.latencyMs=${words.join(separator)}`);
+    const plan = readComparison(host, 'retries', labOf('retries'), lessonOf('retries'), {
+      situation: 'overload',
+    });
+    await fc.assert(
+      fc.property(lists, (varied) => {
+        const swept = outcomeOf(
+          () => readSweep(host, labCalled('retries'), { vary: [varied] }).plan.axes[0].values,
+        );
+        expect(outcomeOf(() => readCurves(host, plan, [varied])[0].onlyValues)).toEqual(swept);
+      }),
+      { seed: 1, numRuns: samples(600) },
     );
   });
 });

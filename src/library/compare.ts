@@ -15,11 +15,10 @@ import type { NumberValues } from '../scenario/lab/situation-template';
 import type { Lab } from '../scenario/lab/types';
 import { buildModel } from '../scenario/model/build';
 import { namingOfModel } from '../scenario/text/input-label';
-import { readingOf } from '../scenario/text/typed';
 import type { CompareCurve, CompareResult } from './compare-types';
-import { readCurves, type VaryWords } from './curves';
+import { readCurves } from './curves';
 import type { Host } from './host';
-import { readKnobs } from './knobs';
+import { noteReading, readKnobs, type Varied } from './knobs';
 import { idleKnobs } from './notes';
 import { readSeeds, readWorkers } from './options';
 import { inThreads } from './threads';
@@ -29,7 +28,7 @@ export interface CompareWords {
   set?: readonly string[];
   with?: readonly string[];
   situation?: string;
-  vary?: VaryWords;
+  vary?: readonly Varied[];
   seeds?: string;
   workers?: string;
 }
@@ -44,7 +43,7 @@ function readSeedList(range: string): number[] {
   return Array.from({ length }, (_, i) => from + i);
 }
 
-function readNumbers({ note }: Host, lesson: Lesson, texts: readonly string[]): NumberValues {
+function readNumbers(host: Host, lesson: Lesson, texts: readonly string[]): NumberValues {
   const numbers = new Map<string, number>();
   for (const text of texts) {
     const at = text.indexOf('=');
@@ -53,9 +52,8 @@ function readNumbers({ note }: Host, lesson: Lesson, texts: readonly string[]): 
     const found = findNumber(lesson, id);
     const read = found.ok ? readNumber(found.value, word) : found;
     if (!read.ok) throw new UsageError(read.problem);
-    const reading = readingOf(word, read.value);
-    if (reading !== null) note(reading);
-    if (numbers.has(id)) note(`${id} is given more than once; the last value counts.`);
+    noteReading(host, word, read.value);
+    if (numbers.has(id)) host.note(`${id} is given more than once; the last value counts.`);
     numbers.set(id, read.value);
   }
   return Object.fromEntries(numbers);
@@ -197,7 +195,14 @@ export function compareResultOf(
       ...{ figure: figure.name, unit: unitOf(figure), better: figure.better, why },
       source: situation.expected?.source.url ?? null,
       ...{ notice, distances: situation.distances, assumptions: describeAssumptions(situation.assumptions) },
-      numbers: situation.numbers.map(({ labValue: _, ...number }) => number),
+      numbers: situation.numbers.map(({ id, name, unit, value, from, to }) => ({
+        id,
+        name,
+        unit,
+        value,
+        from,
+        to,
+      })),
       cells: cells.map(({ variant, mean, least, most, values, mark, violations, note }) => ({
         ...{ variant: variant.id, mean: known(mean), least: known(least), most: known(most) },
         ...{ values: values.map(known), mark, violations, note },

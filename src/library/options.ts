@@ -1,7 +1,8 @@
 /** Options that several commands share. */
 import { availableParallelism } from 'node:os';
-import { parseDurationUs, US_PER_S } from '../kernel/shared/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { Shard } from '../run/sweep/shards';
+import { parseDurationUs, readWhole } from '../scenario/text/number';
 import { UsageError } from './usage-error';
 
 /** The port of the playground, unless it is taken. */
@@ -18,8 +19,8 @@ export function readBase(base = `http://127.0.0.1:${PORT}/`, name = 'base'): str
 }
 
 export function readCount(name: string, text: string, least: number, most: number): number {
-  const count = Number(text);
-  if (/^\d+$/.test(text) && count >= least && count <= most) return count;
+  const count = readWhole(text);
+  if (count >= least && count <= most) return count;
   throw new UsageError(`${name} must be a whole number from ${least} to ${most}, not "${text}".`);
 }
 
@@ -30,21 +31,23 @@ export function readWorkers(text = String(availableParallelism())): number {
 
 /** The first and the last seed of a range. */
 export function readSeeds(range: string): [from: number, to: number] {
-  const [, from = NaN, to = NaN] = (/^(\d+)\.\.(\d+)$/.exec(range) ?? []).map(Number);
-  if (from <= to && to <= MOST_SEED) return [from, to];
+  const ends = range.split('..').map(readWhole);
+  const [from, to] = ends;
+  if (ends.length === 2 && from >= 0 && from <= to && to <= MOST_SEED) return [from, to];
   throw new UsageError(`--seeds must be a range such as 1..1000, up to ${MOST_SEED}, not "${range}".`);
 }
 
 export function readShard(text: string): Shard {
-  const [, part = NaN, of = NaN] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
-  if (part >= 1 && part <= of) return { part, of };
+  const numbers = text.split('/').map(readWhole);
+  const [part, of] = numbers;
+  if (numbers.length === 2 && part >= 1 && part <= of) return { part, of };
   throw new UsageError(`--shard must be a part and the number of parts, such as 2/8, not "${text}".`);
 }
 
 export function readSeed(text: string | undefined, otherwise: number): number {
   if (text === undefined) return otherwise;
-  const seed = Number(text);
-  if (/^\d+$/.test(text) && seed <= MOST_SEED) return seed;
+  const seed = readWhole(text);
+  if (seed >= 0 && seed <= MOST_SEED) return seed;
   throw new UsageError(`The seed must be a whole number from 0 to ${MOST_SEED}, not "${text}".`);
 }
 

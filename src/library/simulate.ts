@@ -19,11 +19,13 @@ import type {
   FaultKind,
   RunTo,
 } from '../exercises/shared/types';
-import { parseDurationUs, US_PER_S } from '../kernel/shared/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { KeptBusy } from '../nodes/own-code/shared/watchdog';
 import { oneLine } from '../scenario/formats/results/guide-result';
 import { formatInput } from '../scenario/text/words';
 import { hintsOn } from './hints';
+import { splitList } from '../scenario/text/list';
+import { parseDurationUs, readWhole } from '../scenario/text/number';
 import type { Host } from './host';
 import { readBase, readCount, readSeeds, readWorkers } from './options';
 import type { Solution } from './solution';
@@ -51,7 +53,7 @@ interface SimulateWords {
 
 /** By id or number. */
 export function exerciseCalled(word: string): Exercise {
-  const found = exercises.find(({ id, number }) => id === word.toLowerCase() || number === Number(word));
+  const found = exercises.find(({ id, number }) => id === word.toLowerCase() || number === readWhole(word));
   if (found) return found;
   const all = exercises.map(({ id }) => id).join(', ');
   throw new UsageError(`There is no exercise called ${word}; there are ${all}, or 1 to ${exercises.length}.`);
@@ -74,7 +76,7 @@ function waitSecIn(text: string): number {
 }
 
 function kindsIn(lists: readonly string[]): FaultKind[] {
-  const words = lists.flatMap((list) => list.split(',').map((word) => word.trim().toLowerCase()));
+  const words = lists.flatMap((list) => splitList(list.toLowerCase()));
   const unknown = words.find((word) => !FAULT_KINDS.some((kind) => kind === word));
   if (unknown === undefined) return FAULT_KINDS.filter((kind) => words.includes(kind));
   throw new UsageError(

@@ -5,9 +5,10 @@ import { shardOf, type Seeds } from '../run/shared/seeds';
 import { createShardTagger, type ShardTag, type Shard } from '../run/sweep/shards';
 import { ReorderBuffer, type SkippedFeatures, type SweepRunResult } from '../run/sweep/sweep';
 import { runCount, type SweepPlan } from '../run/shared/sweep/sweep-plan';
-import { axisOf, parseAxis } from '../scenario/text/axis';
+import { buildModel } from '../scenario/model/build';
+import { readerOf } from '../scenario/model/typed-input';
 import type { Host } from './host';
-import { valueIn } from './knobs';
+import { readVaried, splitVaried, type Varied } from './knobs';
 import { readSeeds, readShard, readWorkers } from './options';
 import { readPlan, type PlanWords } from './plan';
 import type { Subject } from './subject';
@@ -15,8 +16,7 @@ import { inThreads } from './threads';
 import { UsageError } from './usage-error';
 
 export interface SweepWords extends PlanWords {
-  /** `lb.strategy=roundRobin,powerOfTwo`, or a knob with its values apart. */
-  vary?: readonly (string | readonly [target: string, items: readonly string[]])[];
+  vary?: readonly Varied[];
   seeds?: string;
   workers?: string;
   shard?: string;
@@ -37,11 +37,13 @@ export function readSweep(host: Host, found: Subject, options: SweepWords): Swee
   const { vary = [] } = options;
   if (vary.length > 2)
     throw new UsageError(`A sweep varies at most two settings with --vary, not ${vary.length}.`);
-  const valueOf = valueIn(host, found.scenario);
-  const axes = vary.map((one) => {
-    const read = typeof one === 'string' ? parseAxis(one, valueOf) : axisOf(...one, valueOf);
-    if (!read.ok) throw new UsageError(read.problem);
-    return read.value;
+  const axes = vary.map(splitVaried).map(([target, list]) => {
+    if (target === '' || list === undefined)
+      throw new UsageError(
+        `"${target}" varies nothing: it must look like lb.strategy=roundRobin,powerOfTwo or servers.present=2..6:2.`,
+      );
+    const reader = readerOf(buildModel(host.catalogue, found.scenario), target);
+    return { target, values: readVaried(host, reader, list) };
   });
   const plan = readPlan(host, found, options, readSeeds(options.seeds ?? SEEDS), axes);
   const shard = options.shard === undefined ? null : readShard(options.shard);

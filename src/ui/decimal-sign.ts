@@ -1,4 +1,4 @@
-import type { DecimalSign } from '../scenario/text/typed';
+import type { DecimalSign } from '../scenario/text/number';
 
 /** The decimal sign of the browser's language. It decides how `1.000` and `1,000` are read. */
 export function decimalSign(): DecimalSign {

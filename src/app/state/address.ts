@@ -13,7 +13,7 @@ const IGNORED_CHARS = /[\s\p{C}\p{Z}\p{Default_Ignorable_Code_Point}\u2800\\=]/g
 
 /** The path segments after the lab that choose a display mode and its options: `/embed/dark/paused`. */
 const DISPLAY_MODE = new RegExp(
-  String.raw`^/(?:stage|interview|${COMPARE_PATH}|embed(?:/(?:dark|light|paused|locked|beats|code|${COMPARE_PATH}|speed-[\d.]+))*)(?![\w-])`,
+  String.raw`^/(?:stage|interview|${COMPARE_PATH}|embed(?:/(?:dark|light|paused|locked|beats|code|${COMPARE_PATH}|speed-[\d.,]+))*)(?![\w-])`,
 );
 
 /** The path in the fragment of an address, such as `/raft/m/1.abc`. Other text of a sentence may follow it. */

@@ -2,6 +2,7 @@
 import type { Route } from '../../nodes/toolkit/shared/operations';
 import { cardOf, changed } from '../../scenario/cards/cards';
 import type { Scenario, ScenarioNode } from '../../scenario/system/types';
+import { readAmount } from '../../scenario/text/number';
 import type { Kinds } from '../kinds';
 import { drawnLinks } from '../links';
 import { settle, type Edit } from '../settle';
@@ -19,8 +20,13 @@ export const isPassThrough = ({ part, params }: ScenarioNode): boolean =>
 const BY_OPERATIONS = { calls: '', data: '', events: '' };
 const ROUTING_WORKERS = 200;
 
-export const percentOf = ({ arrow }: Link): number =>
-  Number(/(\d+(?:[.,]\d+)?)\s?%/.exec(arrow?.text ?? '')?.[1].replace(',', '.'));
+/** Neither end of a range such as `10-20%` is a share. */
+const PERCENT = /(?<![\d.,]|\b\d+[-–e])\.?\d[\d.,]*\s?%|(?<=\D[.,])\d[\d.,]*\s?%/;
+
+export function percentOf({ arrow }: Link): number {
+  const text = PERCENT.exec(arrow?.text ?? '')?.[0] ?? '';
+  return readAmount(text, { unit: '%' }, text.includes(',') ? ',' : '.').value;
+}
 
 /** A balancer whose two arrows have shares keeps both groups. An export names the second group last. */
 export function secondGroupOf(guess: Guess, links: readonly Link[], isExport: boolean): Link | undefined {

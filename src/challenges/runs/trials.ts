@@ -6,7 +6,7 @@ import type { Model } from '../../kernel/model';
 import { namesIn } from '../../kernel/shared/params';
 import { US_PER_MS } from '../../kernel/shared/time';
 import { ScenarioProblem } from '../../scenario/model/build';
-import { readInput, readValue } from '../../scenario/model/typed-input';
+import { readInput } from '../../scenario/model/typed-input';
 import type { Scenario, ScenarioNode } from '../../scenario/system/types';
 import { onNodes } from '../../scenario/model/targets';
 import { canonical } from '../shared/fairness';
@@ -103,7 +103,7 @@ export function delayUsOf({ trials }: Challenge, { trial, seed }: TrialRun): num
 /** @throws ScenarioProblem for an input that names what is not there */
 export function inputsOf(model: Model, texts: readonly string[], delayUs = 0): Input[] {
   const inputs = texts.map((text, i) => {
-    const read = readInput(model, text, `i${i + 1}`, (target, word) => readValue(model, target, word));
+    const read = readInput(model, text, `i${i + 1}`);
     if (!read.ok) throw new ScenarioProblem(`A trial of the challenge is wrong. ${read.problem}`);
     const { atUs, untilUs } = read.value;
     return { ...read.value, atUs: atUs + delayUs, untilUs: untilUs === null ? null : untilUs + delayUs };

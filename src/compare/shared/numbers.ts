@@ -3,13 +3,14 @@ import type { Checked } from '../../patterns/reading/checked';
 import type { NumberUnit, SituationNumber, SituationTemplate } from '../../scenario/lab/situation-template';
 import type { Situation } from '../../scenario/lab/situations';
 import type { Variants } from '../../scenario/lab/variants';
-import { typedAmount, type DecimalSign } from '../../scenario/text/typed';
+import type { ItemReader } from '../../scenario/text/list';
+import { readAmount, withCause, type DecimalSign } from '../../scenario/text/number';
 import { powerOfTenIn } from './scale';
 
 /** A setting on the axis of a curve may have any other unit, such as `kB`. */
 type Unit = NumberUnit | { symbol: string };
 
-export interface NumberRange extends Pick<SituationNumber, 'name' | 'from' | 'to'> {
+export interface NumberRange extends Pick<SituationNumber, 'name' | 'typedUnit' | 'from' | 'to'> {
   unit: Unit;
 }
 
@@ -18,7 +19,7 @@ interface WithSituations {
   variants?: Variants<SituationTemplate | Situation>;
 }
 
-/** For each unit, the name under which `typedAmount` knows it. */
+/** For each unit, the name under which `readAmount` knows it. */
 const TYPED_UNITS: Readonly<Record<NumberUnit, string>> = {
   ratio: '',
   ms: 'ms',
@@ -70,16 +71,45 @@ export function findNumber(system: WithSituations, id: string): Checked<Situatio
 }
 
 /** @param written the value as the user gave it */
-function checkNumber(
-  number: NumberRange,
-  value: number,
-  written = formatNumber(number.unit, value),
-): Checked<number> {
-  const { name, unit, from, to } = number;
-  const isWhole = unit !== 'count' || Number.isInteger(value);
-  if (value >= from && value <= to && isWhole) return { ok: true, value };
-  const range = `${unit === 'count' ? 'a whole number ' : ''}${formatNumberRange(number)}`;
-  return { ok: false, problem: `The ${name} must be ${range}, not ${written}.` };
+function refusalOf(number: NumberRange, written: string): string {
+  const range = `${number.unit === 'count' ? 'a whole number ' : ''}${formatNumberRange(number)}`;
+  return `The ${number.name} must be ${range}, not ${written}.`;
+}
+
+function isAllowed({ unit, from, to }: NumberRange, value: number): boolean {
+  return value >= from && value <= to && (unit !== 'count' || Number.isInteger(value));
+}
+
+/** @param text what was typed, if anything */
+export function checkNumber(number: NumberRange, value: number, text?: string): Checked<number> {
+  if (isAllowed(number, value)) return { ok: true, value };
+  const isPercent =
+    number.unit === 'ratio' && text?.includes('%') === false && isAllowed(number, value / 100);
+  const cause = isPercent ? `for ${value} %, write ${value}%` : undefined;
+  return {
+    ok: false,
+    problem: withCause(refusalOf(number, formatNumber(number.unit, value)), { value, cause }),
+  };
+}
+
+/** Reads a value, which may be outside the range. */
+function readValue(number: NumberRange, text: string, decimal: DecimalSign = '.'): Checked<number> {
+  const { unit, typedUnit = typeof unit === 'object' ? unit.symbol : TYPED_UNITS[unit], to } = number;
+  const amount = readAmount(text, { unit: typedUnit, max: unit === 'ratio' ? 1 : to }, decimal);
+  if (!Number.isNaN(amount.value)) return { ok: true, value: amount.value };
+  return {
+    ok: false,
+    problem: withCause(refusalOf(number, `“${text.trim().slice(0, MAX_QUOTED)}”`), amount),
+  };
+}
+
+/** Reads the items of a list. */
+export function numberReader(id: string, number: NumberRange): ItemReader {
+  return {
+    name: id,
+    read: (word) => readValue(number, word),
+    allows: (value) => isAllowed(number, Number(value)),
+  };
 }
 
 /**
@@ -91,22 +121,10 @@ export function readNumber(
   text: string,
   { shown, decimal }: { shown?: number; decimal?: DecimalSign } = {},
 ): Checked<number> {
-  const { unit } = number;
-  const isBare = /^[\d\s.,'’_+-]+$/.test(text);
-  const withUnit = isBare && shown !== undefined ? `${text} ${writtenUnitOf(unit, shown)[0]}` : text;
-  const value = typedAmount(
-    withUnit,
-    {
-      unit: typeof unit === 'object' ? unit.symbol : TYPED_UNITS[unit],
-      max: unit === 'ratio' ? 1 : Infinity,
-    },
-    decimal,
-  );
-  return checkNumber(
-    number,
-    value,
-    Number.isNaN(value) ? `“${text.trim().slice(0, MAX_QUOTED)}”` : undefined,
-  );
+  const asShown = shown === undefined ? null : `${text} ${writtenUnitOf(number.unit, shown)[0]}`;
+  const isBare = asShown !== null && /^[\d\s.,'’_+-]+(e[+-]?\d+)?$/i.test(text);
+  const read = readValue(number, isBare ? asShown : text, decimal);
+  return read.ok ? checkNumber(number, read.value, isBare ? asShown : text) : read;
 }
 
 /** The next round value above or below, within the range. The steps grow with the value. */

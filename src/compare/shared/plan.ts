@@ -40,7 +40,13 @@ function changesNote(comparison: Comparison): string[] {
       own.some((one) => one.id === id) ? title : [],
     );
     const isEverywhere = (setting !== undefined && !reach) || titles.length === situations.length;
-    return `${name} ${formatNumber(unit, value)}${isEverywhere ? '' : ` (${titles.join(', ')})`}`;
+    // A value is fitted to its setting, which may take only whole seconds.
+    const used = situations.flatMap(({ numbers: own }) => own.filter((one) => one.id === id));
+    const others = new Set(
+      used.filter((one) => one.value !== value).map((one) => formatNumber(unit, one.value)),
+    );
+    const fitted = others.size > 0 ? `, which runs as ${[...others].join(' or ')}` : '';
+    return `${name} ${formatNumber(unit, value)}${fitted}${isEverywhere ? '' : ` (${titles.join(', ')})`}`;
   });
   return [
     typed.length > 0 && `Your numbers: ${typed.join('; ')}.`,

@@ -118,8 +118,8 @@ function resolveTemplate(described: DescribedLab, template: SituationTemplate, c
   const knobs = layered(own, run.knobs ?? {}, settings, ofNumbers);
   const toSec = Math.ceil(Number((run.toSec * 10).toPrecision(12))) / 10;
   const plan = { ...run, knobs, figure, beside, toSec: Math.min(toSec, MAX_MEASURED_SEC) };
-  const numbers = template.numbers.map(({ id: key, name, unit, from, to }) => ({
-    ...{ id: key, name, unit, value: values[key], from, to, labValue: values[key] },
+  const numbers = template.numbers.map(({ id: key, name, unit, typedUnit, from, to }) => ({
+    ...{ id: key, name, unit, typedUnit, value: values[key], from, to, labValue: values[key] },
   }));
   const caption = withSettingValues(described, layered(lesson?.opening ?? {}, knobs), template.caption);
   const texts = new Map(numbers.map((one) => [one.id, formatNumber(one.unit, one.value)]));

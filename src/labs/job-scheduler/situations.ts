@@ -19,6 +19,7 @@ const outage: SituationNumber = {
   id: 'outage',
   name: 'outage in minutes',
   unit: 'count',
+  typedUnit: 'min',
   from: 1,
   to: 240,
   default: 15,

@@ -3,11 +3,12 @@
  * describes the run, the part below it lists the events. A new script needs only the upper part: `UPDATE_GOLDEN=1`
  * writes the rest.
  */
-import { parseDurationUs, US_PER_S } from '../../kernel/shared/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { entryAt, entryCount } from '../../kernel/trace/trace';
 import { rowOf } from '../../run/trace/rows';
 import type { KnobValues } from '../../scenario/model/build';
 import type { Lab } from '../../scenario/lab/types';
+import { parseDurationUs } from '../../scenario/text/number';
 import { parseValue } from '../../scenario/text/read-input';
 import { traced } from './traces';
 

@@ -1,6 +1,6 @@
 /** Reads an SLO as people type it, on the page and on the command line. */
 import { DEFAULT_RECOVERY_SEC, SLO_RANGES, type Slo } from '../../scenario/system/slo';
-import { typedAmount, type DecimalSign } from '../../scenario/text/typed';
+import { readAmount, withCause, type DecimalSign } from '../../scenario/text/number';
 import type { Scenario } from '../../scenario/system/types';
 
 export type SloField = keyof Slo;
@@ -23,14 +23,15 @@ export function readTypedSlo(
     const text = typed[field].trim();
     if (text === '' && field === 'recoverySec') continue;
     // A percentage has no thousands, so 99.999 and 99,999 are the same number in any language.
-    const value =
-      unit === '%'
-        ? typedAmount(text.replace(',', '.'), { unit, max })
-        : typedAmount(text, { unit, max }, decimal);
+    const amount = readAmount(text, { unit }, unit !== '%' ? decimal : text.includes(',') ? ',' : '.');
+    const { value } = amount;
     if (!(value >= min && value <= max)) {
       const range = `from ${min} to ${max.toLocaleString('en')} ${unit}, such as ${example}`;
       const given = text === '' ? '' : `, not "${text}"`;
-      return { field, problem: `The ${title.toLowerCase()} must be a number ${range}${given}.` };
+      return {
+        field,
+        problem: withCause(`The ${title.toLowerCase()} must be a number ${range}${given}.`, amount),
+      };
     }
     slo[field] = value;
   }

@@ -3,7 +3,7 @@
  * be used in place of a node id.
  */
 import type { SimNode } from '../../kernel/world';
-import { readInput, readValue } from '../../scenario/model/typed-input';
+import { readInput } from '../../scenario/model/typed-input';
 import { viewOfSummary } from '../cards/summaries';
 import type { ActionRequest, Session } from '../session';
 
@@ -36,7 +36,7 @@ export function parseTypedAction(session: Session, typed: string): ParsedAction 
   }));
   const model = { ...session.model, nodes };
   const text = /^[\d.]/.test(resolved) ? resolved : `${NOW} ${resolved}`;
-  const read = readInput(model, text, 'typed', (target, word) => readValue(model, target, word));
+  const read = readInput(model, text, 'typed');
   if (!read.ok)
     return {
       ok: false,

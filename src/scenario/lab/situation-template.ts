@@ -31,6 +31,8 @@ export interface SituationNumber {
   /** As in the middle of a sentence: `error rate`. */
   name: string;
   unit: NumberUnit;
+  /** What a count counts, if that is a unit such as `min`, so that `30min` and `2h` can be typed. */
+  typedUnit?: string;
   /** The range that can be typed. It covers production values. */
   from: number;
   to: number;

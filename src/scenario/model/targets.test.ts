@@ -11,7 +11,7 @@ beforeAll(loadAllParts);
 function targetsOf(text: string): string[] | string {
   const shop = draw('clients balancer service*2 database autoscaler clients>lb lb>api api>db scaler>api');
   const model = buildModel(builtIn, shop);
-  const read = readInput(model, `1s ${text}`, 'i1', (_, word) => word);
+  const read = readInput(model, `1s ${text}`, 'i1');
   return read.ok ? onNodes(model, [read.value]).map(({ target }) => target) : read.problem;
 }
 

@@ -4,10 +4,10 @@ import { typedInputProblem } from '../../kernel/faults/input-check';
 import type { Model } from '../../kernel/model';
 import { coerceValue, paramProblem, type ParamSpec, type ParamValue } from '../../kernel/shared/params';
 import type { Checked } from '../../patterns/reading/checked';
-import type { ValueOf } from '../text/axis';
+import type { ItemReader } from '../text/list';
 import { isLinkKnob, linkSpecOf } from './link-settings';
 import { typedValue } from '../text/typed';
-import { parseInput, parseValue } from '../text/read-input';
+import { parseInput, parseValue, type ValueOf } from '../text/read-input';
 import { onNodes } from './targets';
 
 function specOf({ nodes }: Model, target: string): ParamSpec | undefined {
@@ -17,21 +17,28 @@ function specOf({ nodes }: Model, target: string): ParamSpec | undefined {
   return specs && Object.hasOwn(specs, param) ? specs[param] : undefined;
 }
 
-/** Reads the value of a knob. What a program would write means what it says. */
-export function readValue(model: Model, target: string, word: string): ParamValue {
+/** Reads the values of a knob. What a program would write means what it says. */
+export function readerOf(model: Model, target: string): ItemReader {
   const spec = specOf(model, target);
-  const plain = parseValue(word);
-  const fits = spec === undefined || paramProblem(target, spec, coerceValue(spec, plain)) === null;
-  return fits ? plain : typedValue(spec, word);
+  const allows = (value: ParamValue): boolean =>
+    spec ? paramProblem(target, spec, coerceValue(spec, value)) === null : typeof value === 'number';
+  const read = (word: string): Checked<ParamValue> => {
+    const plain = parseValue(word.trim());
+    return spec === undefined || allows(plain) ? { ok: true, value: plain } : typedValue(target, spec, word);
+  };
+  return { name: target, read, allows };
 }
 
 /** Reads an input and checks that its names exist. Otherwise a typing error would have no effect. */
-export function readInput(model: Model, text: string, id: string, valueOf: ValueOf): Checked<Input> {
-  const parsed = parseInput(text, id);
+export function readInput(
+  model: Model,
+  text: string,
+  id: string,
+  valueOf: ValueOf = (target, word) => readerOf(model, target).read(word),
+): Checked<Input> {
+  const parsed = parseInput(text, id, valueOf);
   if (!parsed.ok) return parsed;
-  const { action, target, args } = parsed.value;
-  const input =
-    action === 'set' ? { ...parsed.value, args: [valueOf(target, String(args[0]))] } : parsed.value;
+  const { value: input } = parsed;
   const problem =
     onNodes(model, [input])
       .map((one) => typedInputProblem(model, one))

@@ -8,9 +8,12 @@ import {
   type Input,
 } from '../../kernel/shared/input';
 import type { ParamValue } from '../../kernel/shared/params';
-import { parseDurationUs } from '../../kernel/shared/time';
 import type { Checked } from '../../patterns/reading/checked';
+import { parseDurationUs, readAmount } from './number';
 import { EMPTY_VALUE } from './words';
+
+/** Reads the value of a setting. */
+export type ValueOf = (target: string, word: string) => Checked<ParamValue>;
 
 const actionNames = ACTION_NAMES.join(', ');
 
@@ -21,8 +24,12 @@ function withoutSpace(text: string): string {
   return text.replaceAll(' ', '');
 }
 
-/** Reads one input. @param id the id of the clip, which must be unique in its log */
-export function parseInput(text: string, id: string): Checked<Input> {
+/**
+ * Reads one input.
+ * @param id the id of the clip, which must be unique in its log
+ * @param valueOf without it, the value of `set` is read as a program writes it
+ */
+export function parseInput(text: string, id: string, valueOf: ValueOf = plainValue): Checked<Input> {
   const words = text.trim().replace(SPACED_TIMES, withoutSpace).split(/\s+/);
   const times = parseTimes(words[0]);
   if (!times) return problem(text, `starts with "${words[0]}", which is no time such as 10s or 2s..5s`);
@@ -41,6 +48,11 @@ export function parseInput(text: string, id: string): Checked<Input> {
   const lasts = action === 'spike' && times.untilUs === null ? rest[2] : undefined;
   const args = parseArgs(spec, lasts === undefined ? rest.slice(1) : [rest[1], ...rest.slice(3)]);
   if (typeof args === 'string') return problem(text, args);
+  if (spec.arg?.unit === 'value') {
+    const read = valueOf(target, String(args[0]));
+    if (!read.ok) return { ok: false, problem: `The input "${text}" is not valid: ${read.problem}` };
+    args[0] = read.value;
+  }
   const wrong = argProblem(action, args);
   if (wrong !== null) return { ok: false, problem: wrong };
   const value = { ...input, target, args };
@@ -54,7 +66,7 @@ function problem(text: string, what: string): Checked<never> {
 function parseTimes(text: string): { atUs: number; untilUs: number | null } | null {
   const parts = text.split('..');
   const atUs = parseDurationUs(parts[0]);
-  if (atUs === null || atUs < 0 || parts.length > 2) return null;
+  if (atUs === null || atUs < 0 || parts.length > 2 || text.includes('...')) return null;
   if (parts.length === 1) return { atUs, untilUs: null };
   const untilUs = parseDurationUs(parts[1]);
   return untilUs === null || untilUs <= atUs ? null : { atUs, untilUs };
@@ -80,10 +92,9 @@ function parseArgs(spec: ActionSpec, words: readonly string[]): ParamValue[] | s
   }
   if (words.length === 0) return arg.unit === 'value' ? 'does not say which value to set' : [arg.default];
   // The unit of a number may be a word of its own: `20 %`, `50 ms`.
-  const isSpaced =
-    words.length === 2 && /\d$/.test(words[0]) && /^(%|x|×|\/s|[mu]?s|sec|min)$/i.test(words[1]);
+  const isSpaced = words.length === 2 && /^[+\-−.]?\d/.test(words[0]) && !/\d/.test(words[1]);
   if (words.length > 1 && !isSpaced) return `has "${words[1]}" too much at its end`;
-  const word = words.join('');
+  const word = words.join(' ');
   const value = parseArg(arg.unit, word);
   return value === null ? `has "${word}" where a ${ARG_WORDS[arg.unit]} belongs` : [value];
 }
@@ -99,41 +110,24 @@ const ARG_WORDS: Record<ArgUnit, string> = {
   word: 'word',
 };
 
+const ARG_QUANTITIES = { factor: { unit: '×' }, ratio: { unit: '', max: 1 }, bytes: { unit: 'bytes' } };
+
 function parseArg(unit: ArgUnit, word: string): ParamValue | null {
-  switch (unit) {
-    case 'factor':
-      return finite(word.replace(/^[x×]|[x×]$/i, ''));
-    case 'duration':
-      return parseDurationUs(word);
-    case 'ratio': {
-      const value = word.endsWith('%') ? scaled(word.slice(0, -1), 0.01) : finite(word);
-      return value !== null && value >= 0 && value <= 1 ? value : null;
-    }
-    case 'bytes':
-      return finite(word);
-    case 'value':
-      return word === EMPTY_VALUE ? '' : parseValue(word);
-    case 'word':
-      return word;
-  }
+  if (unit === 'duration') return parseDurationUs(word);
+  if (unit === 'value' || unit === 'word') return word === EMPTY_VALUE ? '' : word;
+  const { value } = readAmount(word, ARG_QUANTITIES[unit]);
+  return value >= 0 && (unit !== 'ratio' || value <= 1) ? value : null;
 }
 
-function finite(word: string): number | null {
-  // A comma before three digits could group thousands, so it is no decimal sign.
-  const value = Number(word.replace(/,(?!\d{3}$)/, '.'));
-  return word !== '' && Number.isFinite(value) && value >= 0 ? value : null;
-}
-
-function scaled(word: string, by: number): number | null {
-  const value = finite(word);
-  return value === null ? null : value * by;
-}
-
-/** The value of a knob: true, false, a number, or a word. */
+/** The value of a setting whose type is unknown: true, false, a number without a unit or separators, or a word. */
 export function parseValue(word: string): ParamValue {
   if (word === 'true' || word === 'false') return word === 'true';
-  const value = Number(word);
-  return word.trim() !== '' && Number.isFinite(value) ? value : word;
+  const value = /^[\d.e+-]+$/i.test(word) ? readAmount(word, { unit: '' }).value : NaN;
+  return Number.isNaN(value) ? word : value;
+}
+
+function plainValue(_target: string, word: string): Checked<ParamValue> {
+  return { ok: true, value: parseValue(word) };
 }
 
 /** A spike can have a duration: `spike clients 10x 5s`. */

@@ -4,7 +4,8 @@
  */
 import { actionSpec, type Input } from '../../kernel/shared/input';
 import type { ParamValue } from '../../kernel/shared/params';
-import { formatDuration, parseDurationUs } from '../../kernel/shared/time';
+import { formatDuration } from '../../kernel/shared/time';
+import { parseDurationUs } from './number';
 
 /** The word for an empty value, such as a reference to no node: `5s set orders.broker ""`. */
 export const EMPTY_VALUE = '""';

@@ -1,10 +1,12 @@
 /** The action bar while it asks for the amount of a link's fault: usual values, and a field for any other. */
+import { useState } from 'react';
 import { actionSpec, type LinkFault } from '../../../kernel/shared/input';
 import { US_PER_MS } from '../../../kernel/shared/time';
 import { FAULT_LABELS } from '../../../scenario/text/input-label';
 import { inputHandler } from '../../state/actions/action';
 import styles from './action-bar.module.css';
 import { ButtonBar } from './button-bar';
+import { NumberInput } from '../../../ui/number-input';
 
 const DELAY = {
   unit: 'ms',
@@ -25,6 +27,7 @@ interface Props {
 export function LinkAmount({ fault, target, takesFocus, onDone }: Props) {
   const { unit, presets, max, toArg } = actionSpec(fault).arg?.unit === 'duration' ? DELAY : SHARE;
   const name = unit === DELAY.unit ? 'Add latency' : FAULT_LABELS[fault].menu;
+  const [typedAmount, setTypedAmount] = useState<number | null>(null);
   const inject = (amount: number): void => {
     inputHandler(fault, target, toArg(amount))();
     onDone();
@@ -39,16 +42,16 @@ export function LinkAmount({ fault, target, takesFocus, onDone }: Props) {
     <ButtonBar about={name} name={<b>{name}</b>} choices={choices} onBack={onDone}>
       <form
         className={styles.amount}
-        action={(form) => {
-          inject(Number(form.get('amount')));
+        action={() => {
+          if (typedAmount !== null) inject(typedAmount);
         }}
       >
-        <input
-          name="amount"
-          type="number"
+        <NumberInput
+          value={typedAmount}
+          onChange={setTypedAmount}
+          unit={unit}
           min={0}
           max={max}
-          step="any"
           required
           placeholder="other"
           aria-label={`${name} in ${unit}`}

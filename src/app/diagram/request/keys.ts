@@ -1,5 +1,6 @@
 /** The keys that the chooser lists, and those that the user types. */
 import type { RequestChoices } from '../../../kernel/shared/sent-request';
+import { readWhole } from '../../../scenario/text/number';
 import { hasKey } from '../../state/actions/sending';
 
 export type KeyRange = NonNullable<RequestChoices['keys']>;
@@ -30,7 +31,7 @@ export function listKeys(range: KeyRange, cached: ReadonlySet<number> | null, la
 export function parseKey(text: string, range: KeyRange, names: readonly string[]): number | string {
   const word = text.trim().toLowerCase();
   const named = names.findIndex((name) => name.toLowerCase() === word);
-  const key = named >= 0 ? named : Number(/^(?:key\s*)?(\d+)$/.exec(word)?.[1]);
+  const key = named >= 0 ? named : readWhole(text.trim().replace(/^key/i, ''));
   if (hasKey(range, key)) return key;
   return `There is no key “${text.trim()}”: choose one above, or type a number from ${range.first} to ${range.first + range.count - 1}.`;
 }

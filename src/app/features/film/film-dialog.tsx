@@ -2,7 +2,7 @@
 import { FileDown } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { US_PER_S } from '../../../kernel/shared/time';
-import { typedAmount } from '../../../scenario/text/typed';
+import { readAmount } from '../../../scenario/text/number';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { useRowConfig } from '../../charts/live/use-row';
@@ -34,8 +34,7 @@ const AUTO = 'auto';
 const secondsRoundedUp = (us: number): number => Math.ceil((10 * us) / US_PER_S) / 10;
 /** As precise as the clock. */
 const secondsText = (sec: number): string => String(Number(sec.toFixed(3)));
-const parseAmount = (text: string, unit: string): number =>
-  typedAmount(text.replace(',', '.'), { unit, max: Infinity });
+const parseAmount = (text: string, unit: string): number => readAmount(text, { unit }).value;
 
 /** It ends exactly at the playhead: a run is often paused at a failure, and the film must not end just before it. */
 function defaultRange(): { from: number; to: number; speed: string } {

@@ -12,6 +12,7 @@ import {
   type Judged,
 } from '../../../scenario/formats/guides/guide-goal';
 import { announceOnMount } from '../../../ui/announce';
+import { NumberInput } from '../../../ui/number-input';
 import { Button } from '../../../ui/button';
 import { lessonFor } from '../../state/lesson/store';
 import { formatSince } from '../../../drawing/text/format';
@@ -159,23 +160,17 @@ export function GoalForm({
 }
 
 function BoundField({ aim, set }: { aim: Aim; set: (aim: Aim) => void }) {
-  const [typed, setTyped] = useState<string | null>(null);
   if (aim.stat === 'broken') return null;
   const boundName = aim.atLeast === undefined ? 'atMost' : 'atLeast';
   return (
     <label className={styles.check}>
       {boundName === 'atMost' ? 'At most' : 'At least'}
-      <input
-        type="number"
+      <NumberInput
         min={0}
-        step="any"
-        value={typed ?? aim[boundName]}
-        onChange={({ target: { value, valueAsNumber } }) => {
-          setTyped(value);
-          if (valueAsNumber >= 0 && valueAsNumber <= 1e15) set({ ...aim, [boundName]: valueAsNumber });
-        }}
-        onBlur={() => {
-          setTyped(null);
+        max={1e15}
+        value={aim[boundName] ?? null}
+        onChange={(bound) => {
+          if (bound !== null) set({ ...aim, [boundName]: bound });
         }}
       />
       {aim.says}

@@ -6,6 +6,7 @@ import { HEADS, type Row } from '../../../builder/mermaid/rows';
 import { announceOnMount } from '../../../ui/announce';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
+import { NumberInput } from '../../../ui/number-input';
 import { kinds } from '../../state/kinds';
 import styles from './guesses.module.css';
 import { openSystem } from '../../state/own-system';
@@ -89,7 +90,7 @@ export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
 
 function GuessRow({ row, first, onChoose }: { row: Row; first?: Row; onChoose: (choice: Choice) => void }) {
   const { yours: sourceLabel, is: componentId, count, because: reason, isArrow, isDoubtful } = row;
-  const [typed, setTyped] = useState<string | null>(null);
+  const [typed, setTyped] = useState<number | null>(null);
   const member = [row, first].find((one) => one?.is === '');
   return (
     <tr data-doubtful={isDoubtful || undefined}>
@@ -119,17 +120,17 @@ function GuessRow({ row, first, onChoose }: { row: Row; first?: Row; onChoose: (
       </td>
       <td>
         {count !== undefined && (
-          <input
+          <NumberInput
             aria-label={`How many of ${sourceLabel}`}
-            type="number"
             min={1}
+            isWhole
             value={typed ?? count}
-            onChange={({ target }) => {
-              setTyped(target.value);
-              onChoose({ count: target.value === '' ? undefined : Number(target.value) });
+            onChange={(value) => {
+              setTyped(value);
+              onChoose({ count: value ?? undefined });
             }}
-            onBlur={() => {
-              if (typed === '' || Number(typed) === count) setTyped(null);
+            onCommit={(value) => {
+              if (value === count) setTyped(null);
             }}
           />
         )}

@@ -1,7 +1,8 @@
 /** The form control for a knob (an adjustable parameter): a slider with a text field, a switch or a menu. */
 import { useId, useMemo, useState } from 'react';
 import type { NumberSpec, ParamValue } from '../../../protocol/messages';
-import { readingOf, typedValue } from '../../../scenario/text/typed';
+import { readingOf } from '../../../scenario/text/number';
+import { typedValue } from '../../../scenario/text/typed';
 import type { LabKnob } from '../../../scenario/lab/types';
 import { Chip } from '../../../ui/chip';
 import { decimalSign } from '../../../ui/decimal-sign';
@@ -107,12 +108,12 @@ function NumberKnob(setting: Setting<NumberSpec>) {
   const [parsed, setParsed] = useState<{ value: ParamValue; says: string | null } | null>(null);
   const shownValue = Number(useShownValue(id, setting));
   const sliderValues = useMemo(() => sliderStops(spec), [spec]);
-  const typed = draft === null ? null : typedValue(spec, draft, decimalSign());
-  const errorMessage = typed === null ? null : validate(typed);
+  const typed = draft === null ? null : typedValue(spec.title, spec, draft, decimalSign());
+  const errorMessage = typed && (typed.ok ? validate(typed.value) : typed.problem);
   const commit = (): void => {
-    if (typed !== null && errorMessage === null) {
-      void setValue(typed);
-      setParsed({ value: typed, says: readingOf(draft ?? '', typed) });
+    if (typed?.ok && errorMessage === null) {
+      void setValue(typed.value);
+      setParsed({ value: typed.value, says: readingOf(draft ?? '', typed.value) });
       setDraft(null);
     } else if (draft !== null && draft.trim() === '') setDraft(null);
   };

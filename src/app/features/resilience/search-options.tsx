@@ -2,6 +2,7 @@
 import { useId, type Ref } from 'react';
 import { counted } from '../../../scenario/text/wording';
 import { Switch } from '../../../ui/switch';
+import { NumberInput } from '../../../ui/number-input';
 import type { FailureQuery } from '../../state/run/find-failure';
 import styles from './rare-failures.module.css';
 
@@ -34,14 +35,14 @@ export function SearchOptions({ ref, limits, onChange }: Props) {
         {COUNTS.map(({ name, label, min, max }) => (
           <label key={name}>
             {label}
-            <input
-              type="number"
+            <NumberInput
               min={min}
               max={max}
+              isWhole
               required
-              defaultValue={limits[name]}
-              onChange={({ target }) => {
-                onChange({ ...limits, [name]: target.valueAsNumber });
+              value={Number.isNaN(limits[name]) ? null : limits[name]}
+              onChange={(value) => {
+                onChange({ ...limits, [name]: value ?? NaN });
               }}
             />
           </label>

@@ -1,9 +1,10 @@
 /** Lists all clips (inputs on the timeline), including those that others cover, for moving, muting and deleting. */
 import { Eye, EyeOff, Trash2 } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { Clip } from '../../../protocol/messages';
 import { IconButton } from '../../../ui/button';
+import { NumberInput } from '../../../ui/number-input';
 import { timelineRange } from '../../charts/slider/timeline-range';
 import { useLab } from '../../state/run/store';
 import { remove, setSpan, toggleMute } from './clip-actions';
@@ -93,29 +94,16 @@ interface TimeFieldProps {
 
 /** Shows the run's own value again after an edit, so a rejected time does not stay in the field. */
 function TimeField({ label, us, onChange }: TimeFieldProps): ReactElement {
-  const [typed, setTyped] = useState<string | null>(null);
   const rangeUs = useLab(timelineRange);
-  const commit = (field: HTMLInputElement): void => {
-    if (typed !== null && field.validity.valid)
-      onChange(typed === '' ? null : Math.round(Number(typed) * US_PER_S));
-    setTyped(null);
-  };
   return (
-    <input
-      type="number"
+    <NumberInput
+      unit="s"
       min={0}
       max={rangeUs / US_PER_S}
-      step="any"
       aria-label={label}
-      value={typed ?? (us === null ? '' : Number((us / US_PER_S).toFixed(3)))}
-      onChange={({ target }) => {
-        setTyped(target.value);
-      }}
-      onBlur={({ target }) => {
-        commit(target);
-      }}
-      onKeyDown={({ key, currentTarget }) => {
-        if (key === 'Enter' && currentTarget.reportValidity()) commit(currentTarget);
+      value={us === null ? null : Number((us / US_PER_S).toFixed(3))}
+      onCommit={(sec) => {
+        onChange(sec === null ? null : Math.round(sec * US_PER_S));
       }}
     />
   );

@@ -1,6 +1,6 @@
 /** The values of the *Run until* form, and their conversion to a stop condition. Pure. */
 import type { AwaitedEvent, StopCondition } from '../../../protocol/messages';
-import { typedAmount } from '../../../scenario/text/typed';
+import { readAmount, withCause } from '../../../scenario/text/number';
 import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import type { SignalsView } from '../../charts/live/signal-figures';
 import { linesOf } from '../../../drawing/charts/lab-chart';
@@ -97,10 +97,11 @@ export function toStopCondition(
   const { kind, node } = values;
   switch (kind) {
     case 'time': {
-      const us = Math.round(
-        typedAmount(values.seconds, { unit: 's', max: Infinity }, decimalSign()) * 1_000_000,
-      );
-      return us >= 0 ? { until: { kind, us }, words: formatMoment(us) } : 'Give a time in seconds.';
+      const seconds = readAmount(values.seconds, { unit: 's' }, decimalSign());
+      const us = Math.round(seconds.value * 1_000_000);
+      return us >= 0
+        ? { until: { kind, us }, words: formatMoment(us) }
+        : withCause('Give a time in seconds.', seconds);
     }
     case 'event':
       return { until: { kind, what: values.what }, words: EVENT_LABELS[values.what] };
@@ -126,8 +127,9 @@ function metricCondition(
 ): { until: StopCondition; words: string } | string {
   const line = lines.find((one) => one.key === key) ?? lines[0];
   if (!line) return 'This lab has no charts.';
-  const value = typedAmount(text, { unit: line.unit, max: Infinity }, decimalSign());
-  if (Number.isNaN(value)) return 'Give a value.';
+  const amount = readAmount(text, { unit: line.unit }, decimalSign());
+  const { value } = amount;
+  if (Number.isNaN(value)) return withCause('Give a value.', amount);
   const { until, factor, title, unit } = line;
   return {
     until: until(above, value / factor),

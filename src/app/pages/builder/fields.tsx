@@ -6,7 +6,8 @@ import {
   type ParamSpec,
   type ParamValue,
 } from '../../../kernel/shared/params';
-import { readingOf, typedValue } from '../../../scenario/text/typed';
+import { readingOf } from '../../../scenario/text/number';
+import { typedValue } from '../../../scenario/text/typed';
 import { Switch } from '../../../ui/switch';
 import { decimalSign } from '../../../ui/decimal-sign';
 import styles from './settings.module.css';
@@ -135,9 +136,10 @@ export function NumberField({ spec: partialSpec, value, set, clear, note, ...fie
   const spec: NumberSpec = { type: 'number', integer: false, default: 0, ...partialSpec };
   const parseAndSet = (text: string): string | null => {
     if (text === '' && clear) return clear();
-    const parsed = typedValue(spec, text, decimalSign());
-    setParseNote(readingOf(text, parsed));
-    return paramProblem(spec.title, spec, parsed) ?? set(Number(parsed));
+    const parsed = typedValue(spec.title, spec, text, decimalSign());
+    if (!parsed.ok) return parsed.problem;
+    setParseNote(readingOf(text, parsed.value));
+    return paramProblem(spec.title, spec, parsed.value) ?? set(Number(parsed.value));
   };
   const text = value === undefined ? '' : String(Number(value.toPrecision(12)));
   return (

@@ -32,6 +32,7 @@ import styles from './embed.module.css';
 import { connectToHost } from './messages';
 import { Scene } from './scene';
 import { EmbedText } from './text';
+import { readAmount } from '../../../scenario/text/number';
 
 export function Embed({ options }: { options: readonly string[] }) {
   useOptions(options);
@@ -127,7 +128,8 @@ function fullPageUrl(hasCode: boolean): string {
 function useOptions(options: readonly string[]): void {
   const hasArrived = useShare((share) => share.hasArrived);
   const theme = options.find((option) => option === 'dark' || option === 'light');
-  const speed = Number(options.find((option) => option.startsWith('speed-'))?.slice('speed-'.length));
+  const speedText = options.find((option) => option.startsWith('speed-'))?.slice('speed-'.length);
+  const speed = readAmount(speedText ?? '', { unit: '×' }, '.').value;
   const isPaused = options.includes('paused') || options.includes('compare');
   useLayoutEffect(() => {
     if (theme) overrideTheme(theme);

@@ -1,7 +1,7 @@
 /** The arithmetic of a capacity estimate, and the measurements of the run to compare it with. */
 import type { ResponseOf, Requests } from '../../../protocol/messages';
 import { US_PER_S } from '../../../kernel/shared/time';
-import { typedNumber } from '../../../scenario/text/typed';
+import { readAmount } from '../../../scenario/text/number';
 import type { Capacity, CapacityRow } from '../../../scenario/lab/capacity';
 
 /** Numbers by the ids of their rows. */
@@ -55,7 +55,7 @@ export function formatEstimate(value: number): string {
 
 /** Parses a number that the user has typed. Returns an error message if it is invalid. */
 export function parseEstimate(text: string): number | string {
-  const value = typedNumber(text);
+  const { value } = readAmount(text, { unit: '' }, '.');
   if (value > MAX_VALUE) return `Type a number up to ${formatEstimate(MAX_VALUE)}.`;
   return value >= MIN_VALUE ? value : 'Type a number above 0, such as 2.5, 1,000 or 50M.';
 }

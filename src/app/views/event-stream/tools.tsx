@@ -2,6 +2,7 @@
 import { ChevronDown, ChevronUp, SkipForward } from 'lucide-react';
 import type { StreamPicture } from '../../../nodes/events/view';
 import { IconButton } from '../../../ui/button';
+import { NumberInput } from '../../../ui/number-input';
 import { DetailsSwitch } from '../rows/details-switch';
 import styles from './event-stream.module.css';
 
@@ -26,7 +27,7 @@ export function Toolbar({
   onAt: (at: StreamPosition) => void;
 }) {
   const { version } = streamData.state;
-  const asOf = at !== null && 'us' in at ? at.us / 1_000_000 : '';
+  const asOf = at !== null && 'us' in at ? at.us / 1_000_000 : null;
   return (
     <div className={styles.tools}>
       <label>
@@ -79,14 +80,13 @@ export function Toolbar({
       {isDetailed && (
         <label>
           As of
-          <input
-            type="number"
-            step="any"
+          <NumberInput
+            unit="s"
+            min={0}
             value={asOf}
             placeholder="now"
-            onChange={({ target }) => {
-              const sec = target.valueAsNumber;
-              onAt(Number.isFinite(sec) ? { us: Math.round(sec * 1_000_000) } : null);
+            onChange={(sec) => {
+              onAt(sec === null ? null : { us: Math.round(sec * 1_000_000) });
             }}
           />
           s

@@ -1,5 +1,6 @@
 /** The panel of the hash ring view in which the user looks up a key. */
 import { Button } from '../../../ui/button';
+import { NumberInput } from '../../../ui/number-input';
 import styles from './hash-ring.module.css';
 import type { LookupStep } from './lookup-steps';
 
@@ -28,15 +29,14 @@ export function Lookup({
       <div className={styles.lookupControls}>
         <label>
           Look up key
-          <input
-            type="number"
+          <NumberInput
             min={0}
             max={keys - 1}
-            value={hasKey ? chosen : ''}
+            isWhole
+            value={hasKey ? chosen : null}
             placeholder="0"
-            onChange={({ target }) => {
-              const key = target.valueAsNumber;
-              onChoose(Number.isInteger(key) && key >= 0 && key < keys ? key : -1);
+            onChange={(key) => {
+              onChoose(key ?? -1);
             }}
           />
         </label>

@@ -2,6 +2,7 @@
 import { useId, useRef, useState, type ClipboardEvent, type DragEvent } from 'react';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
+import { NumberInput } from '../../../ui/number-input';
 import {
   rejectList,
   SAMPLE_KEYS,
@@ -183,16 +184,14 @@ function NumberField({ label, value, defaultText, onChange }: NumberFieldProps) 
       <label className={styles.label} htmlFor={id}>
         {label}
       </label>
-      <input
+      <NumberInput
         id={id}
-        type="number"
         min={1}
+        isWhole
         placeholder="auto"
         title={`Left empty: ${defaultText}`}
-        value={value ?? ''}
-        onChange={({ target }) => {
-          onChange(target.value === '' ? null : target.valueAsNumber);
-        }}
+        value={value}
+        onChange={onChange}
       />
     </span>
   );

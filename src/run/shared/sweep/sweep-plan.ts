@@ -4,10 +4,16 @@
  * This file does not depend on the simulation.
  */
 import type { Input } from '../../../kernel/shared/input';
-import type { Axis } from '../../../scenario/text/axis';
+import type { ParamValue } from '../../../kernel/shared/params';
 import type { KnobValues } from '../../../scenario/model/build';
 import type { SignalScope } from '../../../scenario/lab/signals';
 import type { Scenario } from '../../../scenario/system/types';
+
+/** A knob and the values that it takes one after the other. */
+export interface Axis {
+  target: string;
+  values: readonly ParamValue[];
+}
 
 /** The runs to make. It is data, so that it can be sent to a worker. */
 export interface SweepPlan {
@@ -53,7 +59,7 @@ export function runAt(plan: SweepPlan, run: number): { point: number; seed: numb
 /** The varied knobs at a point. */
 export function variedKnobsAt({ axes }: SweepPlan, point: number): KnobValues {
   let left = point;
-  const entries = axes.toReversed().map(({ target, values }): [string, Axis['values'][number]] => {
+  const entries = axes.toReversed().map(({ target, values }): [string, ParamValue] => {
     const value = values[left % values.length];
     left = Math.floor(left / values.length);
     return [target, value];
