@@ -270,6 +270,20 @@ describe('the shelf', () => {
     end();
   });
 
+  it('keeps a run with a bookmark, however many follow', async () => {
+    const { controller, crash, done: all, end, pass } = await visit();
+    await crash('front');
+    await all((await import('../timeline/bookmark-actions')).addBookmark());
+    for (let i = 0; i < 32; i++) {
+      await all(controller.restart({ 'back.workers': 1 + (i % 3) }));
+      await crash('back');
+      await animate(1);
+    }
+    await pass();
+    expect(onShelf()).toEqual(['crash front', ...Array.from({ length: 30 }, () => 'crash back')]);
+    end();
+  });
+
   it('gives up a run when it is deleted, and takes it back', async () => {
     const {
       crash,

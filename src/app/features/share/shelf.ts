@@ -3,9 +3,9 @@
  * allow IndexedDB.
  */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import { DRAFT_FORMAT, randomId, type StoredDraft } from '../../state/storage/drafts';
+import { DRAFT_FORMAT, isBookmarked, randomId, type StoredDraft } from '../../state/storage/drafts';
 
-/** The maximum number of drafts per lab. */
+/** The number of a lab's newest drafts that are kept. An older one stays only if it has a bookmark. */
 const MAX_DRAFTS_PER_LAB = 30;
 
 interface DraftsSchema extends DBSchema {
@@ -65,7 +65,10 @@ export async function putDraft(draft: StoredDraft, knownSaveTimes: readonly numb
     [DRAFT_FORMAT.version, draft.lab, []],
   );
   const ids = await transaction.store.index('age').getAllKeys(labRange);
-  await Promise.all(ids.slice(0, -MAX_DRAFTS_PER_LAB).map((old) => transaction.store.delete(old)));
+  for (const oldId of ids.slice(0, -MAX_DRAFTS_PER_LAB)) {
+    const old = await transaction.store.get(oldId);
+    if (old && !isBookmarked(old)) await transaction.store.delete(oldId);
+  }
   await transaction.done;
   return id;
 }

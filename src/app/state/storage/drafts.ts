@@ -2,7 +2,7 @@
 import { revisionName } from '../../../labs/index';
 import type { Moment, WrittenMoment } from '../../../scenario/formats/links/moment';
 import { writeMoment } from '../../../scenario/formats/links/write-moment';
-import { serializeVersioned, type StorageFormat } from './storage';
+import { fieldsOf, parseVersioned, serializeVersioned, type StorageFormat } from './storage';
 
 export interface Draft {
   /** The run, as its setup and inputs, and a position in it. */
@@ -45,6 +45,16 @@ export function toStoredDraft(
   const metadata = { id, lab: moment.lab, savedAtMs, changed: changed ? 1 : 0 } as const;
   const text = serializeVersioned({ ...metadata, known, moment }, DRAFT_FORMAT);
   return { ...metadata, version: DRAFT_FORMAT.version, text };
+}
+
+export function hasBookmarks(writtenMoment: unknown): boolean {
+  const { bookmarks } = fieldsOf(writtenMoment);
+  return Array.isArray(bookmarks) && bookmarks.length > 0;
+}
+
+export function isBookmarked({ text }: StoredDraft): boolean {
+  const read = parseVersioned(text, DRAFT_FORMAT);
+  return read.ok && hasBookmarks(read.value.moment);
 }
 
 /** A text that changes whenever the user's work in a run does. It ignores the playhead and the selection. */
