@@ -318,9 +318,7 @@ test('leaving a talk returns to an own system, and to a tour that is still saved
   await expect(page.getByText(/^1 of \d+(?! workers|\d)/)).toBeVisible();
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
-  await expect
-    .poll(() => page.evaluate(() => localStorage.getItem('faultline.guides')))
-    .toContain('"stop":1');
+  await expect.poll(() => page.evaluate('history.state.guideSlide')).toBe(1);
   await drop(page, JSON.stringify({ ...balancing.scenario, title: 'Mine' }));
   await expect(button(page, 'Edit')).toBeVisible();
   await button(page, 'Pause').click();

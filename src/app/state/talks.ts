@@ -50,4 +50,8 @@ export function chooseTalk(id: string): void {
   refreshTalks();
 }
 
-if (typeof addEventListener === 'function') watchStorage(TALK_PREFIX.slice(0, -1), refreshTalks);
+if (typeof addEventListener === 'function') {
+  watchStorage(TALK_PREFIX.slice(0, -1), refreshTalks);
+  // A page in the back/forward cache gets no storage events.
+  addEventListener('pageshow', refreshTalks);
+}

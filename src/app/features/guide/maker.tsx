@@ -16,15 +16,7 @@ import { momentAt } from '../share/take';
 import { addBookmark } from '../timeline/bookmark-actions';
 import { runJob } from './run-job';
 import styles from './dialogs.module.css';
-import {
-  isDraftOfRun,
-  watchDrafts,
-  saveGuideDraft,
-  loadGuideDraft,
-  otherDrafts,
-  swapDraft,
-  type Draft,
-} from './draft';
+import { editDraft, isDraftOfRun, loadGuideDraft, swapDraft, watchDrafts, type Draft } from './draft';
 import {
   chosenSlides,
   goalStartUs,
@@ -36,6 +28,7 @@ import {
 } from './make';
 
 import { SlideRow } from './maker-slide';
+import { OtherDrafts, type OpenDraft } from './other-drafts';
 import { guideLab } from './player';
 import { GuideSharing } from './guide-sharing';
 import { addSlidesForGoal } from './goal-shortcut';
@@ -54,33 +47,40 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   const labId = useLab((state) => state.labId);
   const [stored, setStored] = useState(() => loadGuideDraft(labId));
   const [isOpening, setOpening] = useState(false);
-  const [draft, setDraft] = useState<Draft>(
-    stored && isDraftOfRun(stored.moment, log) ? stored : EMPTY_DRAFT,
+  /** Null until the user has typed something, or has opened a draft. */
+  const [draft, setDraft] = useState(() =>
+    stored && isDraftOfRun(stored.moment, log) ? editDraft(stored) : null,
   );
+  const edit = (change: (now: Draft) => Partial<Draft>): void => {
+    setDraft((own) => {
+      const now = own ?? editDraft(null);
+      return { ...now, ...change(now) };
+    });
+  };
   const [run, setRun] = useState(runIdentity(spec));
   // Another run lacks the bookmarks, and must not replace the one that the draft has stored.
   if (run !== runIdentity(spec)) {
     const now = loadGuideDraft(labId);
     setRun(runIdentity(spec));
     setStored(now);
-    setDraft(now && !isOpening && isDraftOfRun(now.moment, log) ? now : EMPTY_DRAFT);
+    setDraft(now && !isOpening && isDraftOfRun(now.moment, log) ? editDraft(now) : null);
   }
   useEffect(
     () =>
       watchDrafts(labId, () => {
         const now = loadGuideDraft(labId);
         setStored(now);
-        if (now && isDraftOfRun(now.moment, log)) setDraft((own) => (own === EMPTY_DRAFT ? now : own));
+        if (now && isDraftOfRun(now.moment, log)) setDraft((own) => own ?? editDraft(now));
       }),
     [labId, log],
   );
-  const { title, choices } = draft;
+  const { title, choices } = draft ?? EMPTY_DRAFT;
   const moment = useMemo(() => {
     const candidate = controller.resumePoint();
     return candidate && momentAt({ ...candidate, spec: { ...spec, log } }, null);
   }, [spec, log]);
   useEffect(() => {
-    if (moment && draft !== EMPTY_DRAFT) saveGuideDraft(draft, moment);
+    if (moment) draft?.save(draft, moment);
   }, [draft, moment]);
   const name = title.trim() || spec.scenario.title.slice(0, GUIDE_LIMITS.title);
   const slides = useMemo(() => (moment ? slidesOf(moment, choices) : []), [moment, choices]);
@@ -93,7 +93,7 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   const chosen = chosenSlides(log, choices);
   const problem = chosen.map((_, i) => slideProblem(slides[i], suggestions?.[i], i + 1)).find(Boolean);
   const choose = (us: number, change: SlideChoice): void => {
-    setDraft((now) => ({ ...now, choices: { ...now.choices, [us]: { ...now.choices[us], ...change } } }));
+    edit((now) => ({ choices: { ...now.choices, [us]: { ...now.choices[us], ...change } } }));
   };
   const [selectedUs, setSelectedUs] = useState<number>();
   const selected = chosen.find(({ us }) => us === selectedUs) ?? chosen.at(-1);
@@ -107,13 +107,13 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
       setOpening(false);
     });
     if (isOpen && otherName !== undefined) swapDraft(labId, otherName);
-    if (isOpen) setDraft(saved);
+    if (isOpen) setDraft(editDraft(saved));
   };
   // The draft's run appears before its texts. A guide that was saved in between would lack them.
   if (isOpening) return <p role="status">Opening your draft…</p>;
   return (
     <div className={styles.stack}>
-      {stored && draft === EMPTY_DRAFT && (
+      {stored && !draft && (
         <Button className={styles.multiline} onClick={() => void openDraft(stored)}>
           Go on with your draft{stored.title && ` “${stored.title}”`}
         </Button>
@@ -126,7 +126,7 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
           placeholder={spec.scenario.title}
           maxLength={GUIDE_LIMITS.title}
           onChange={({ target }) => {
-            setDraft({ choices, title: target.value });
+            edit(() => ({ title: target.value }));
           }}
         />
       </label>
@@ -148,7 +148,7 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
                 choose(candidate.us, change);
               }}
               setTask={(task) => {
-                setDraft({ title, choices: withTask(log, choices, candidate.us, task) });
+                edit(() => ({ choices: withTask(log, choices, candidate.us, task) }));
                 setSelectedUs(candidate.us);
               }}
             />
@@ -179,19 +179,6 @@ function useRequestedGoal(hasGoal: boolean, choose: (us: number, change: SlideCh
         choose(us, { goal: { says: '', aims: [] }, task: undefined, question: undefined });
     });
   });
-}
-
-type OpenDraft = (
-  draft: ReturnType<typeof otherDrafts>[number]['draft'],
-  otherName?: string,
-) => Promise<void>;
-
-function OtherDrafts({ labId, open }: { labId: string; open: OpenDraft }) {
-  return otherDrafts(labId).map((other) => (
-    <Button key={other.name} className={styles.multiline} onClick={() => void open(other.draft, other.name)}>
-      Switch to your other draft{other.draft.title && ` “${other.draft.title}”`}
-    </Button>
-  ));
 }
 
 function AddSlide({ times, onAdd }: { times: readonly number[]; onAdd: (us: number) => void }) {

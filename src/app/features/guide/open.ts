@@ -17,14 +17,11 @@ import {
 } from '../../../run/shared/guide-versions';
 import { isOutage, type Guide } from '../../../scenario/formats/guides/guide';
 import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
-import type { Judged } from '../../../scenario/formats/guides/guide-goal';
 import {
   disputedKeys,
-  markOf,
   readResult,
   verdictsOn,
   WHY_DISPUTED,
-  type Work,
 } from '../../../scenario/formats/results/guide-result';
 import { describeChanges, moveAnswers, questionsKey } from '../../../scenario/formats/results/questions';
 import type { Lab } from '../../../scenario/lab/types';
@@ -34,13 +31,14 @@ import { notify, useLab } from '../../state/run/store';
 import { goToLab } from '../share/go-to-lab';
 import { isKnownLab } from '../share/title';
 import { useShare } from '../../state/share';
-import { runJob } from './run-job';
 import { ownGuidePath, readGuideLink } from './link';
-import { goToSlide, guideLab, restartGuide, startGuide } from './player';
+import { goToSlide, restartGuide, startGuide } from './player';
 import { isInTalk, NO_GUIDE, useGuide, type GuideState } from '../../state/guide';
 import { updateEntry } from '../../state/history-entry';
 import { noteGuideInputs } from './move-run';
-import { autosaveProgress, progressToResume, resumeAutosave } from './walks';
+import { applyWork } from './add-work';
+import { resumeAutosave, resumePosition, startAutosave } from './autosave';
+import { hasAnswers } from './walks';
 
 export { leaveGuide, nextSlide, previousSlide, restartGuide } from './player';
 
@@ -54,11 +52,6 @@ const versions = new WeakMap<Guide, GuideVersion>();
 export function versionOf(guide: Guide): GuideVersion | null {
   const { home } = useShare.getState();
   return versions.get(guide) ?? (home && versionOfLabGuide(home.id, home.lab, guide));
-}
-
-/** The digits that identify this guide in a result (its `mark`). */
-function guideFingerprint(guide: Guide): string {
-  return versions.get(guide)?.mark ?? markOf(guide);
 }
 
 /** The path of a guide of the open lab; null when it can only be shared as a file. */
@@ -196,44 +189,24 @@ async function openAnswered({ id }: Guide, version: GuideVersion): Promise<Guide
 }
 
 /**
- * Loads these answers as the user's progress, and has the worker judge them.
- * @returns whether the guide is still open
- */
-async function applyWork(guide: Guide, work: Work): Promise<boolean> {
-  const { lab } = useLab.getState();
-  if (!lab || useGuide.getState().guide !== guide) return false;
-  useGuide.setState({ ...work, turned: work.tries });
-  const plan = { lab: guideLab(lab), guide };
-  const correctAnswers = await runJob('rights', plan, null);
-  const judged: Record<number, Judged> = {};
-  for (const [slideIndex, knobs] of Object.entries(work.tries)) {
-    const verdict = await runJob('tryGoal', { ...plan, index: Number(slideIndex) }, knobs);
-    if (verdict) judged[Number(slideIndex)] = verdict;
-  }
-  if (useGuide.getState().guide !== guide) return false;
-  useGuide.setState((state) => ({
-    right: { ...correctAnswers, ...state.right },
-    judged: { ...judged, ...state.judged },
-  }));
-  return true;
-}
-
-/**
- * `begin`: start at the first slide. `goOn`: resume where this browser left the guide. `look`: view somebody else's
- * result, without saving progress.
+ * `begin`: start at the first slide. `goOn`: resume where this browser left the guide. Both keep the stored answers.
+ * `look`: show somebody else's result, or a talk, and neither load nor save progress.
  */
 type OpenMode = 'begin' | 'goOn' | 'look';
 
 async function beginGuide(guide: Guide, mode: OpenMode, lab?: Lab): Promise<void> {
-  const fingerprint = guideFingerprint(guide);
-  const saved = mode === 'goOn' ? progressToResume(guide, fingerprint, versions.get(guide)?.guide) : null;
-  await startGuide(guide, saved?.index ?? 0, lab);
-  if (saved && (await applyWork(guide, saved.work)) && !saved.isReload)
-    notify('You go on where you were, with your answers.', 'calm', {
-      title: 'Start over',
-      run: () => void restartGuide(),
-    });
-  if (mode !== 'look') autosaveProgress(guide, fingerprint);
+  const own = versions.get(guide)?.guide;
+  const position = mode === 'goOn' ? resumePosition(guide, own) : null;
+  await startGuide(guide, position?.index ?? 0, lab);
+  if (mode === 'look') return;
+  await startAutosave(guide, own);
+  const state = useGuide.getState();
+  if (state.guide === guide && hasAnswers(state) && !position?.isReload)
+    notify(
+      position?.index ? 'You go on where you were, with your answers.' : 'Your earlier answers are kept.',
+      'calm',
+      { title: 'Start over', run: () => void restartGuide() },
+    );
 }
 
 /** Returns to an earlier state, whose run is on screen again. A guide that was playing no longer leads the run. */
@@ -243,7 +216,7 @@ export function restoreGuide(state: GuideState): void {
   if (log) noteGuideInputs(currentBranch(log).inputs);
   if (guide && guide !== useGuide.getState().guide) {
     useGuide.setState({ ...NO_GUIDE, guide, phase: 'astray' });
-    resumeAutosave(guide);
+    void resumeAutosave(guide);
   }
   const wasPlaying = phase === 'playing' || attempt?.isOver === false || act?.outcome === null;
   useGuide.setState({ ...state, phase: wasPlaying ? 'astray' : phase });

@@ -1,8 +1,10 @@
 /**
- * Stores the user's progress in recent guides, so that a reload loses no answer. Each entry of `walks` is the progress
- * in one guide, identified by the guide's fingerprint (`mark`).
+ * Stores the user's progress in guides. Each entry of `walks` is one version of the answers to a guide, which its
+ * fingerprint (`mark`) names. Two tabs, or a backup, leave several versions: only a run can tell which attempt has met a
+ * goal, so they are merged when the guide is open.
  */
 import type { Guide } from '../../../scenario/formats/guides/guide';
+import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
 import {
   checkResult,
   markOf,
@@ -12,24 +14,34 @@ import {
   writeResult,
   type Work,
 } from '../../../scenario/formats/results/guide-result';
-import { displayModeOf } from '../../state/address';
 import {
   fieldsOf,
-  watchStorage,
   loadFields,
   saveFields,
+  watchStorage,
+  type Fields,
   type StorageFormat,
 } from '../../state/storage/storage';
-import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
-import { useGuide } from '../../state/guide';
 
 const STORAGE_KEY = 'faultline.guides';
 const PROGRESS_FORMAT: StorageFormat = { subject: 'progress in guides', version: 1, migrations: {} };
-const MAX_SAVED_GUIDES = 20;
 
-function loadStored(): { name: string; walks: unknown[] } {
+export interface ProgressVersion {
+  /** The same for equal answers to the same guide. */
+  id: string;
+  /** The slide at which the user has left the guide. */
+  index: number;
+  work: Work;
+}
+
+export const versionId = ({ mark, result }: Fields): string => JSON.stringify([mark, result]);
+
+function loadStored(): { name: string; walks: Fields[] } {
   const { name, walks } = loadFields(STORAGE_KEY, PROGRESS_FORMAT);
-  return { name: typeof name === 'string' ? name : '', walks: Array.isArray(walks) ? walks : [] };
+  return {
+    name: typeof name === 'string' ? name : '',
+    walks: Array.isArray(walks) ? walks.map(fieldsOf) : [],
+  };
 }
 
 /** The name that the user last entered for a result. */
@@ -41,87 +53,47 @@ export function saveUserName(name: string): void {
   saveFields(STORAGE_KEY, PROGRESS_FORMAT, { ...loadStored(), name });
 }
 
-/** Presentation mode and embeds always begin at the first slide. */
-function isNormalDisplayMode(): boolean {
-  return displayModeOf(location.hash).length === 0;
-}
-
-/** @param own a user-made guide, whose progress may be of an older engine revision */
-function loadGuideProgress(
-  guide: Guide,
-  fingerprint: string,
-  own?: OwnGuide,
-): { index: number; work: Work } | null {
-  const marks: unknown[] = [fingerprint, ...(own?.stored ? [markOf(own.stored)] : [])];
-  const { walks } = loadStored();
-  const [stored] = marks.flatMap((mark) => walks.filter((entry) => fieldsOf(entry).mark === mark));
-  const { stop: slideIndex, result } = fieldsOf(stored);
-  const read = checkResult(result);
-  const current = read.ok && migrateResult(read.value, own ?? guide);
-  const work = current ? readWork(guide, current.answers, current.tries, current.acts) : null;
-  return work && Number.isInteger(slideIndex) ? { index: Number(slideIndex), work } : null;
-}
-
-/** Where the user has left a guide. Any guide resumes after a reload, and a user-made one also on a later visit. */
-export function progressToResume(
-  guide: Guide,
-  fingerprint: string,
-  own?: OwnGuide,
-): { index: number; work: Work; isReload: boolean } | null {
-  const entry = loadGuideProgress(guide, fingerprint, own);
-  if (!entry || !isNormalDisplayMode()) return null;
-  const { work } = entry;
-  const isReload = fieldsOf(history.state).guide === fingerprint;
-  const hasWork = [work.guesses, work.done, work.tries].some((part) => Object.keys(part).length > 0);
-  return isReload || (hasWork && guide.id === 'own') ? { ...entry, isReload } : null;
-}
-
-const autosaved = new WeakMap<Guide, string>();
-
-/** Goes on saving a guide that was put aside and is open again, if it was saved before. */
-export function resumeAutosave(guide: Guide): void {
-  const fingerprint = autosaved.get(guide);
-  if (fingerprint !== undefined) autosaveProgress(guide, fingerprint);
-}
-
-/** Saves every change of progress, until the guide is closed. */
-export function autosaveProgress(guide: Guide, fingerprint: string): void {
-  if (useGuide.getState().guide !== guide) return;
-  autosaved.set(guide, fingerprint);
-  // Merge the answers that a backup restores, or the next save would overwrite them. A restore's storage events are
-  // dispatched by this page, so they are not `isTrusted`.
-  const stopWatching = watchStorage(STORAGE_KEY, ({ isTrusted }) => {
-    const work = isTrusted ? null : loadGuideProgress(guide, fingerprint)?.work;
-    if (!work || !isNormalDisplayMode()) return;
-    useGuide.setState(({ guesses, done, tries, acts = [] }) => ({
-      guesses: { ...work.guesses, ...guesses },
-      done: [...new Set([...done, ...work.done])],
-      tries: { ...work.tries, ...tries },
-      acts: [...new Set([...acts, ...(work.acts ?? [])])],
-    }));
-  });
-  const unsubscribe = useGuide.subscribe((state, before) => {
-    if (state.guide !== guide) for (const one of [unsubscribe, stopWatching]) one();
-    if (state.guide !== guide || !isNormalDisplayMode()) return;
-    if (
-      (['index', 'guesses', 'done', 'tries', 'acts'] as const).every((part) => state[part] === before[part])
-    )
-      return;
-    const result = writeResult({
-      mark: fingerprint,
-      name: '',
-      atSec: 0,
-      answers: workCode(guide, state),
-      tries: state.tries,
-      acts: state.acts,
-    });
-    const { name, walks } = loadStored();
-    const others = walks.filter((entry) => fieldsOf(entry).mark !== fingerprint);
-    saveFields(STORAGE_KEY, PROGRESS_FORMAT, {
-      name,
-      walks: [{ mark: fingerprint, stop: state.index, result }, ...others].slice(0, MAX_SAVED_GUIDES),
-    });
-    // `history.state` survives a reload but not a new visit, which tells the two apart.
-    history.replaceState({ ...fieldsOf(history.state), guide: fingerprint }, '');
+/**
+ * The stored versions of the answers to a guide, the newest first.
+ * @param own a user-made guide, whose progress may be of an older engine revision
+ */
+export function loadProgressVersions(guide: Guide, own?: OwnGuide): ProgressVersion[] {
+  const marks: unknown[] = [markOf(own ?? guide), ...(own?.stored ? [markOf(own.stored)] : [])];
+  return loadStored().walks.flatMap((entry) => {
+    const read = marks.includes(entry.mark) ? checkResult(entry.result) : null;
+    const result = read?.ok && migrateResult(read.value, own ?? guide);
+    const work = result ? readWork(guide, result.answers, result.tries, result.acts) : null;
+    if (!work || !hasAnswers(work) || !Number.isInteger(entry.stop)) return [];
+    return { id: versionId(entry), index: Number(entry.stop), work };
   });
 }
+
+export function hasAnswers({ guesses, done, tries, acts = [] }: Work): boolean {
+  return [guesses, done, tries, acts].some((part) => Object.keys(part).length > 0);
+}
+
+/**
+ * Stores a version of the answers, unless there are none.
+ * @param replacedIds the versions that it includes. All others stay
+ * @returns its id
+ */
+export function saveProgressVersion(
+  guide: Guide,
+  mark: string,
+  state: Work & { index: number },
+  replacedIds: ReadonlySet<string>,
+): string {
+  const { index, tries, acts } = state;
+  const result = writeResult({ mark, name: '', atSec: 0, answers: workCode(guide, state), tries, acts });
+  const saved = { mark, stop: index, result };
+  const id = versionId(saved);
+  const { name, walks } = loadStored();
+  const others = walks.filter((entry) => versionId(entry) !== id && !replacedIds.has(versionId(entry)));
+  const kept = hasAnswers(state) ? [saved, ...others] : others;
+  if (JSON.stringify(kept) !== JSON.stringify(walks))
+    saveFields(STORAGE_KEY, PROGRESS_FORMAT, { name, walks: kept });
+  return id;
+}
+
+/** Calls back when another tab or a backup has stored progress. @returns a function that unsubscribes */
+export const watchProgress = (onChange: () => void): (() => void) => watchStorage(STORAGE_KEY, onChange);

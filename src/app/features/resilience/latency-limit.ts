@@ -16,6 +16,7 @@ import {
 
 const STORAGE_KEY = 'faultline.report.limits';
 const FORMAT: StorageFormat = { subject: 'limits', version: 1, migrations: {} };
+/** An SLO, which the user has typed, is kept beyond this number. */
 const MAX_SYSTEMS = 20;
 
 function savedLimits(): { id?: unknown; ms?: unknown; slo?: unknown }[] {
@@ -26,7 +27,9 @@ function savedLimits(): { id?: unknown; ms?: unknown; slo?: unknown }[] {
 function saveLimits(id: string, change: { ms?: number; slo?: Slo }): void {
   const all = savedLimits();
   const changed = { ...all.find((one) => one.id === id), id, ...change };
-  const limits = [changed, ...all.filter((one) => one.id !== id)].slice(0, MAX_SYSTEMS);
+  const limits = [changed, ...all.filter((one) => one.id !== id)].filter(
+    ({ slo }, i) => i < MAX_SYSTEMS || slo !== undefined,
+  );
   writeText(STORAGE_KEY, serializeVersioned({ limits }, FORMAT));
 }
 

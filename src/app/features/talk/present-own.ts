@@ -41,7 +41,7 @@ function draftedGuide(place: ResumePoint): OwnGuide | null {
 /** Leaving the stage returns to the run with the bookmarks, so that the speaker can go on with the draft. */
 async function presentDraft(guide: OwnGuide, place: ResumePoint): Promise<void> {
   const [undoSteps, { home }] = [useHistory.getState(), useShare.getState()];
-  await openOwnGuide(guide, 'Your guide', 'begin');
+  await openOwnGuide(guide, 'Your guide', 'look');
   enterStage();
   if (!useGuide.getState().guide) return;
   if (isRegularLab(place))

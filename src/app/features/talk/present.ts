@@ -16,7 +16,7 @@ import { select, useLab, type ResumePoint } from '../../state/run/store';
 import { enterFullScreen, showStage } from '../../state/stage';
 import { fieldsOf } from '../../state/storage/storage';
 import { goToSlide } from '../guide/player';
-import { resumeAutosave } from '../guide/walks';
+import { resumeAutosave } from '../guide/autosave';
 import { isRegularLab } from '../share/title';
 import { talkPath } from './link';
 
@@ -49,7 +49,7 @@ function noteOrigin(): void {
     // The run is opened anew, and so has a new identity.
     const { spec } = useLab.getState();
     returnToGuide(guided, spec && runIdentity(spec));
-    if (guided.guide) resumeAutosave(guided.guide);
+    if (guided.guide) void resumeAutosave(guided.guide);
     if (isGuideLeading(guided)) void goToSlide(guided.index);
     else if (step) void showStep(step.size, step.follows);
   };

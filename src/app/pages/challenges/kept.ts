@@ -13,6 +13,9 @@ import {
   saveFields,
   type StorageFormat,
 } from '../../state/storage/storage';
+import { bestProgress, canonicalScenario } from '../../state/storage/designs';
+import { randomId } from '../../state/storage/drafts';
+import { saveSystem } from '../../state/storage/systems';
 
 const STORAGE_FORMAT: StorageFormat = { subject: 'design', version: 1, migrations: {} };
 const storageKeyOf = (challenge: Challenge): string => `faultline.challenge.${markOf(challenge)}`;
@@ -40,8 +43,27 @@ export function loadChallengeProgress(challenge: Challenge): ChallengeProgress {
   };
 }
 
+/** The hints never become fewer, nor the best cost higher, whatever another tab has stored. */
 export function saveChallengeProgress(challenge: Challenge, change: Partial<ChallengeProgress>): void {
-  saveFields(storageKeyOf(challenge), STORAGE_FORMAT, { ...loadStoredFields(challenge), ...change });
+  const stored = loadStoredFields(challenge);
+  saveFields(storageKeyOf(challenge), STORAGE_FORMAT, {
+    ...stored,
+    ...change,
+    ...bestProgress(stored, change),
+  });
+}
+
+/**
+ * Stores an edited design. If another tab has changed the design unnoticed, that version is saved as a system.
+ * @param before the design that the user has edited
+ * @returns the title of that system, or null
+ */
+export function saveDesign(challenge: Challenge, design: Scenario, before: Scenario): string | null {
+  const stored = loadChallengeProgress(challenge).design;
+  const isSuperseded = [before, design].map(canonicalScenario).includes(canonicalScenario(stored));
+  const copy = stored && !isSuperseded ? saveSystem({ id: randomId(), scenario: stored }) : null;
+  saveChallengeProgress(challenge, { design });
+  return copy?.scenario.title ?? null;
 }
 
 /**

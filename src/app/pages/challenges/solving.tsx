@@ -22,8 +22,9 @@ import type { ChallengeRoute } from './address';
 import styles from './challenges.module.css';
 import { DesignDrop } from './design-drop';
 import { SubmitDesign } from './submit-design';
+import { notify } from '../../state/run/store';
 import { useVerdict } from '../../state/run/judge-challenge';
-import { watchChallengeProgress, saveChallengeProgress, loadChallengeProgress } from './kept';
+import { watchChallengeProgress, saveChallengeProgress, saveDesign, loadChallengeProgress } from './kept';
 import { ChallengeList } from './list';
 import { outcomeOf, withNonBreakingUnits } from './outcome';
 import { MainButton, Panel } from './panel';
@@ -97,10 +98,7 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
   const isWide = useMedia(WIDE_SCREEN);
   useEffect(() => {
     document.title = `${challenge.title} · Faultline`;
-    if (verdict?.passes && !guest)
-      saveChallengeProgress(challenge, {
-        best: Math.min(verdict.cost, loadChallengeProgress(challenge).best ?? Infinity),
-      });
+    if (verdict?.passes && !guest) saveChallengeProgress(challenge, { best: verdict.cost });
   }, [challenge, verdict, guest]);
   useEffect(
     () =>
@@ -112,7 +110,12 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
   const change = (next: Scenario): void => {
     setDesign(next);
     if (guest) return;
-    saveChallengeProgress(challenge, { design: next });
+    const otherTitle = saveDesign(challenge, next, design);
+    if (otherTitle !== null)
+      notify(
+        `Another tab has changed this design. Its version is kept as the system “${otherTitle}”.`,
+        'warn',
+      );
     requestPersistence();
   };
   const check = (): void => {

@@ -4,7 +4,6 @@ import type { Trial } from '../../../exercises/shared/types';
 import type { Program } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/text/read-input';
 import { formatInput } from '../../../scenario/text/words';
-import { otherDraftKeys } from '../../features/backup/other-drafts';
 import {
   fieldsOf,
   isUnstored,
@@ -13,6 +12,7 @@ import {
   type Fields,
   type StorageFormat,
 } from '../../state/storage/storage';
+import { otherVersionKeys, saveVersion } from '../../state/storage/versions';
 
 const STORAGE_FORMAT: StorageFormat = { subject: 'code', version: 1, migrations: {} };
 const MAX_SAVED_FAILURES = 5;
@@ -29,17 +29,29 @@ export function loadCode(id: string, slot: Slot = 'draft'): Program | null {
   return programIn(loadFields(storageKeyOf(id, slot), STORAGE_FORMAT));
 }
 
-/** Other versions of the draft that came from restored backups, with the time of each backup. */
-export function loadBackupVersions(id: string): { name: string; program: Program; savedAtMs: number }[] {
-  return otherDraftKeys(storageKeyOf(id, 'draft')).flatMap((name) => {
+/** Other versions of the draft that came from backups or other tabs. */
+export function loadOtherVersions(id: string): { name: string; program: Program; savedAtMs: number }[] {
+  return otherVersionKeys(storageKeyOf(id, 'draft')).flatMap((name) => {
     const fields = loadFields(name, STORAGE_FORMAT);
     const program = programIn(fields);
     return program ? { name, program, savedAtMs: Number(fields.savedAtMs ?? 0) } : [];
   });
 }
 
-export function saveCode(id: string, program: Program, slot: Slot = 'draft'): void {
-  saveFields(storageKeyOf(id, slot), STORAGE_FORMAT, { ...program, savedAtMs: Date.now() });
+/**
+ * @param before the code that the user has edited. Any other stored draft stays, as another version
+ * @returns whether there was such a draft
+ */
+export function saveCode(id: string, program: Program, before: Program): boolean {
+  const fields = { ...program, savedAtMs: Date.now() };
+  return saveVersion(storageKeyOf(id, 'draft'), STORAGE_FORMAT, fields, (stored) => {
+    const code = programIn(stored);
+    return code !== null && (isSameCode(code, before) || isSameCode(code, program));
+  });
+}
+
+export function saveReplacedCode(id: string, program: Program): void {
+  saveFields(storageKeyOf(id, 'replaced'), STORAGE_FORMAT, { ...program, savedAtMs: Date.now() });
 }
 
 export const isDraftUnstored = (id: string): boolean => isUnstored(storageKeyOf(id, 'draft'));

@@ -4,19 +4,21 @@ import { CODE_LAB, type Program } from '../../../scenario/system/types';
 import { requestPersistence } from '../../state/storage/persistence';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { notify } from '../../state/run/store';
-import { isDraftUnstored, isSameCode, saveCode, loadCode } from './drafts';
+import { isDraftUnstored, isSameCode, saveCode, saveReplacedCode, loadCode } from './drafts';
 import { useExercise } from '../../state/exercise';
 
 const NOTICE_TOPIC = 'code';
 /** Larger files are not read: in any encoding, they exceed the size limit for a node's code. */
 const MAX_FILE_BYTES = 1 << 21;
 
-export function editProgram(change: Partial<Program>): void {
+/** @param stored the draft that this edit replaces, if that is not the code on screen */
+export function editProgram(change: Partial<Program>, stored?: Program): void {
   const { exercise, linked, program: before } = useExercise.getState();
   const { language, source } = { ...before, ...change };
   const program = isSameCode(before, { language, source }) ? before : { language, source };
   if (exercise && !linked) {
-    saveCode(exercise.id, program);
+    if (saveCode(exercise.id, program, stored ?? before))
+      notify('Another tab has changed this code. Its version is in the File menu.', 'warn');
     requestPersistence();
   }
   useExercise.setState({ program });
@@ -29,8 +31,8 @@ export function replaceCode(
   before = useExercise.getState().program,
 ): void {
   const { exercise, linked, visit } = useExercise.getState();
-  if (exercise && !linked && !isSameCode(before, program)) saveCode(exercise.id, before, 'replaced');
-  editProgram(program);
+  if (exercise && !linked && !isSameCode(before, program)) saveReplacedCode(exercise.id, before);
+  editProgram(program, before);
   const run = (): void => {
     if (useExercise.getState().visit === visit) replaceCode(before, 'The earlier code is back.');
   };

@@ -17,7 +17,7 @@ import { timeOfDay } from '../../features/share/words';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { WhySection } from '../../features/why/why-section';
-import { isDraftUnstored, isSameCode, loadCode, loadBackupVersions, starterFor } from './drafts';
+import { isDraftUnstored, isSameCode, loadCode, loadOtherVersions, starterFor } from './drafts';
 import { editProgram, replaceCode, openExerciseFiles, adoptLinkedCode } from './editing';
 import { runWithoutFaults, runCheck } from './run-check';
 import { useExercise } from '../../state/exercise';
@@ -179,13 +179,13 @@ function openSearch(): void {
   useExercise.setState(({ searches }) => ({ searches: searches + 1 }));
 }
 
-function backupMenuItems(id: string): MenuItem[] {
-  return loadBackupVersions(id).map(({ name, program, savedAtMs }) => ({
+function otherVersionItems(id: string): MenuItem[] {
+  return loadOtherVersions(id).map(({ name, program, savedAtMs }, i, all) => ({
     id: name,
-    title: 'Take the code from a backup',
-    note: `Saved at ${timeOfDay(savedAtMs, Date.now())}`,
+    title: all.length > 1 ? `Take your other version ${i + 1}` : 'Take your other version',
+    note: `From a backup or another tab, saved at ${timeOfDay(savedAtMs, Date.now())}`,
     run: () => {
-      replaceCode(program, 'This is the code from the backup.');
+      replaceCode(program, 'This is your other version.');
     },
   }));
 }
@@ -237,7 +237,7 @@ function CodeMenu({ exercise }: { exercise: Exercise }) {
               if (replaced) replaceCode(replaced, 'The earlier code is back.');
             },
           },
-          ...backupMenuItems(exercise.id),
+          ...otherVersionItems(exercise.id),
         ],
       },
       { title: 'Stored in this browser', items: [backupMenuItem(isPersistent)] },
