@@ -1,6 +1,9 @@
 /** All work goes into one file, and from there into an empty browser. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { driverOf } from './engines/driver';
+import { STORAGE_JOURNEYS } from './engines/storage';
+import { Tab } from './engines/tab';
 import { drop, expect, test } from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -46,3 +49,6 @@ test('saved work comes back in an empty browser, also into an open editor', asyn
   await expect(title(empty)).toHaveText('Shop with payments');
   await empty.close();
 });
+
+for (const [name, journey] of Object.entries(STORAGE_JOURNEYS))
+  test(name, ({ page, baseURL }) => journey(new Tab(driverOf(page), baseURL ?? '')));

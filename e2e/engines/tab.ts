@@ -33,6 +33,44 @@ export class Tab {
     await this.driver.goto(new URL(address, this.site).href);
   }
 
+  async reload(): Promise<void> {
+    await this.driver.evaluate(() => {
+      document.body.replaceChildren();
+      setTimeout(() => {
+        location.reload();
+      });
+    }, null);
+  }
+
+  /** These drivers have one window. A frame that covers it shares the storage and gets its events, as a tab does. */
+  async openSecond(address: string): Promise<Tab> {
+    await this.driver.evaluate(async (src) => {
+      const frame = Object.assign(document.createElement('iframe'), { src });
+      frame.style.cssText = 'position: fixed; inset: 0; z-index: 9999; width: 100%; height: 100%; border: 0';
+      await new Promise((resolve) => (document.body.appendChild(frame).onload = resolve));
+    }, new URL(address, this.site).href);
+    const inFrame = <F extends (argument: never) => unknown>(run: F): F =>
+      Object.assign(() => undefined, {
+        toString: () => `((window, document = window.document) => ${String(run)})(frames[0])`,
+      }) as unknown as F;
+    const close = (): Promise<void> =>
+      this.driver.evaluate(() => document.querySelector('iframe')?.remove(), null);
+    return new Tab(
+      { ...this.driver, evaluate: (run, argument) => this.driver.evaluate(inFrame(run), argument), close },
+      this.site,
+    );
+  }
+
+  async press(key: string, times = 1): Promise<void> {
+    await this.driver.evaluate(
+      (keys) =>
+        keys.map((name) =>
+          document.body.dispatchEvent(new KeyboardEvent('keydown', { key: name, bubbles: true })),
+        ),
+      Array.from({ length: times }, () => key),
+    );
+  }
+
   /** Clicks the button whose name begins so, when it has stopped moving. */
   async click(name: string | RegExp): Promise<void> {
     const pattern = typeof name === 'string' ? `^${name.trim().replace(/[^\w ]/g, '\\$&')}` : name.source;

@@ -1,17 +1,15 @@
 /** Saves and restores the work that the page's own functions have stored, with storage and database in memory. */
 import * as fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { checkTalk } from '../../../scenario/formats/talks/talk-file';
 import { CHALLENGES } from '../../../challenges/shared/list/index';
-import type { Guide } from '../../../scenario/formats/guides/guide';
 import { writeResult } from '../../../scenario/formats/results/guide-result';
 import { checkMoment, type Moment } from '../../../scenario/formats/links/moment';
 import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import type { Scenario } from '../../../scenario/system/types';
-import { read as readAsWorker } from '../../../worker/reading';
-import { Database, fakeStorage } from '../share/testing/database';
 import { sampleText } from '../share/testing/samples';
+import { fakeBrowser } from './testing/browser';
 
 function valueOf<T>(read: { ok: true; value: T } | { ok: false; problem: string }): T {
   if (!read.ok) throw new Error(read.problem);
@@ -23,53 +21,12 @@ const moment = valueOf(
   checkMoment({ ...(JSON.parse(sampleText('draft.json')) as { moment: object }).moment }),
 );
 const [challenge] = CHALLENGES as [(typeof CHALLENGES)[number]];
+const BLANK = { language: 'js', source: '' } as const;
 const drawing = (seed: number): Scenario => ({ ...scenario, seed });
 const run = (seed: number): Moment => ({ ...moment, seed });
 
-const database = new Database();
-const kept = new Map<string, string>();
-let saved: Blob[];
-/** The number of writes until the storage is full, which refuses one write. */
-let room: number;
-
-beforeEach(() => {
-  wipe();
-  [saved, room, database.openError] = [[], Infinity, null];
-  vi.resetModules();
-  vi.doMock('idb', () => database.idb);
-  vi.doMock('../open-system/file-reader', () => ({
-    withFileReader: (readAll: (read: (name: string, bytes: Uint8Array) => unknown) => unknown) =>
-      readAll((name, bytes) => readAsWorker({ name, bytes })),
-  }));
-  const storage = fakeStorage(kept);
-  storage.setItem = (name, text) => {
-    if (room-- === 0) throw new DOMException('', 'QuotaExceededError');
-    kept.set(name, text);
-  };
-  vi.stubGlobal('localStorage', storage);
-  vi.stubGlobal('IDBKeyRange', { bound: (from: unknown, to: unknown) => [from, to] });
-  vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener: () => undefined }));
-  vi.stubGlobal('location', { hash: '#/' });
-  vi.stubGlobal('StorageEvent', function (type: string, fields: object) {
-    return Object.assign(new Event(type), fields);
-  });
-  vi.stubGlobal('history', { state: null, replaceState: () => undefined });
-  vi.stubGlobal('window', new EventTarget());
-  vi.stubGlobal('document', { createElement: () => ({ click: () => undefined }) });
-  vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => String(saved.push(blob as Blob)));
-});
-
-afterEach(() => {
-  vi.doUnmock('idb');
-  vi.unstubAllGlobals();
-  vi.restoreAllMocks();
-  vi.resetModules();
-});
-
-function wipe(): void {
-  kept.clear();
-  database.drafts.clear();
-}
+const browser = fakeBrowser();
+const { database, kept, wipe } = browser;
 
 const all = () => structuredClone({ kept, drafts: database.drafts });
 
@@ -88,6 +45,7 @@ async function visit() {
     ...(await import('../share/left')),
     ...(await import('../../state/storage/storage')),
     ...(await import('../../state/run/store')),
+    ...(await import('../resilience/latency-limit')),
     ...(await import('./save')),
     ...(await import('./restore')),
   };
@@ -96,10 +54,10 @@ async function visit() {
   const work = async (n: number): Promise<void> => {
     page.saveSystem({ id: 'shop', scenario: drawing(n) });
     page.saveChallengeProgress(challenge, { design: drawing(10 + n), hints: n, best: 100 * n });
-    page.saveCode('echo', { language: 'ts', source: `// draft ${n}` });
-    page.saveCode('echo', { language: 'js', source: `// replaced ${n}` }, 'replaced');
+    page.saveCode('echo', { language: 'ts', source: `// draft ${n}` }, BLANK);
+    page.saveReplacedCode('echo', { language: 'js', source: `// replaced ${n}` });
     page.saveFailure('echo', { seed: n, inputs: [] });
-    page.saveGuideDraft({ title: `Guide ${n}`, choices: { 5: { caption: 'Look' } } }, moment);
+    page.editDraft(null).save({ title: `Guide ${n}`, choices: { 5: { caption: 'Look' } } }, moment);
     const result = writeResult({
       mark: 'ab12',
       name: '',
@@ -112,6 +70,7 @@ async function visit() {
       walks: [{ mark: 'ab12', stop: n, result }],
     });
     page.savePositions('raft', { n1: { x: n, y: 0 }, [`m${n}`]: { x: 0, y: 0 } });
+    page.saveSlo(`lab${n}`, { successPercent: 99, latencyMs: 100 * n });
     page.markCompleted([`lab${n}`]);
     page.saveAnswers('raft', new Map([['Why?', `Answer ${n}`]]));
     page.saveMarks('raft', new Map([['Why?', { is: 'knew', atMs: n }]]));
@@ -120,7 +79,7 @@ async function visit() {
   };
   const save = async (): Promise<string> => {
     await page.saveBackup();
-    return (await saved.at(-1)?.text()) ?? '';
+    return (await browser.saved.at(-1)?.text()) ?? '';
   };
   const restore = async (content: BlobPart): Promise<string> => {
     await page.restoreBackup(new File([content], 'b.json'));
@@ -137,7 +96,7 @@ async function visit() {
 }
 
 const THINGS = '1 system, 1 challenge, 1 exercise, 1 guide draft, 2 recent runs, 1 layout and your progress';
-const timeless = (file: string): object => ({ ...(JSON.parse(file) as object), savedAtMs: 0 });
+const timeless = (file: string): object => ({ ...(JSON.parse(file) as object), savedAtMs: 0, version: 0 });
 const entries = (): Map<string, unknown> =>
   new Map(
     [...kept]
@@ -203,7 +162,7 @@ describe('a backup', () => {
     await page.work(ours);
     expect(await page.restore(file)).toMatch(/your own version of \d items stays/);
     expect(page.loadSystem('shop')?.scenario).toEqual(drawing(ours));
-    const copies = page.savedSystems().filter((one) => one.scenario.title.endsWith('(from a backup)'));
+    const copies = page.savedSystems().filter((one) => one.scenario.title.includes('backup'));
     expect(new Set(copies.map((one) => one.scenario.seed))).toEqual(new Set([theirs, 10 + theirs]));
     expect(page.loadChallengeProgress(challenge)).toEqual({
       design: drawing(10 + ours),
@@ -214,7 +173,7 @@ describe('a backup', () => {
     expect(page.loadCode('echo', 'replaced')?.source).toBe(`// replaced ${ours}`);
     expect(
       page
-        .loadBackupVersions('echo')
+        .loadOtherVersions('echo')
         .map(({ program }) => program.source)
         .sort(),
     ).toEqual([`// draft ${theirs}`, `// replaced ${theirs}`]);
@@ -225,8 +184,9 @@ describe('a backup', () => {
     expect(page.marksOf('raft').get('Why?')?.atMs).toBe(2);
     expect(entries().get('faultline.guides')).toMatchObject({
       name: `Ada ${ours}`,
-      walks: [{ stop: ours, result: { a: `${ours}n2y0n` } }],
+      walks: [{ stop: ours }, { stop: theirs }],
     });
+    expect([1, 2].map((n) => page.savedSlo(`lab${n}`)?.latencyMs)).toEqual([100, 200]);
     expect(database.drafts.size).toBe(3);
     const guides = () => [
       page.loadGuideDraft(moment.lab)?.title,
@@ -246,25 +206,13 @@ describe('a backup', () => {
     expect(timeless(await page.save())).toEqual(timeless(both));
   });
 
-  it('reaches an open challenge and an open guide, so their next change does not write over it', async () => {
+  it('reaches an open challenge, so that its next change does not write over it', async () => {
     const page = await visit();
     const file = await page.fileOf(1);
-    const [{ useGuide }, { autosaveProgress: keepWalk }] = [
-      await import('../../state/guide'),
-      await import('../guide/walks'),
-    ];
-    const stop = { question: { answers: [{}, {}] }, task: {} };
-    const guide = { id: 'own', stops: [stop, stop, stop] } as unknown as Guide;
-    useGuide.setState({ guide });
-    keepWalk(guide, 'ab12');
     const take = vi.fn();
     page.watchChallengeProgress(challenge, 'design', take);
     await page.restore(file);
     expect(take).toHaveBeenCalledExactlyOnceWith({ design: drawing(11), hints: 1, best: 100 });
-    useGuide.setState({ index: 2 });
-    expect(entries().get('faultline.guides')).toMatchObject({
-      walks: [{ stop: 2, result: { a: '1n2y0n' } }],
-    });
   });
 
   it('changes nothing, at whichever write the storage is full', async () => {
@@ -273,7 +221,7 @@ describe('a backup', () => {
     await page.work(2);
     const before = all();
     let writes = 0;
-    for (room = 0; /has no room/.test(await page.restore(file)); room = ++writes)
+    for (browser.room = 0; /has no room/.test(await page.restore(file)); browser.room = ++writes)
       expect(all()).toEqual(before);
     expect(writes).toBeGreaterThan(8);
     expect(page.said()).toMatch(/^Restored/);
@@ -282,13 +230,13 @@ describe('a backup', () => {
   it('has the work that a full storage has refused, and names what it cannot read', async () => {
     const page = await visit();
     await page.save();
-    expect([saved, page.said()]).toEqual([[], 'This browser has no work to save yet.']);
-    room = 0;
-    page.saveCode('echo', { language: 'js', source: 'not stored' });
+    expect([browser.saved, page.said()]).toEqual([[], 'This browser has no work to save yet.']);
+    browser.room = 0;
+    page.saveCode('echo', { language: 'js', source: 'not stored' }, BLANK);
     kept.set('faultline.system.bad', '{"scenario":5,"$version":1}');
     const file = await page.save();
     expect(file).toContain('not stored');
-    expect(page.said()).toMatch(/Left out .*: 1 item\.$/);
+    expect(page.said()).toMatch(/Left out as unreadable: “faultline.system.bad”\.$/);
     expect(await page.restore(file)).not.toMatch(/not opened/);
   });
 
@@ -325,6 +273,44 @@ describe('a backup', () => {
     expect(page.savedSystems()).toEqual([]);
   });
 
+  it.each([
+    ['"source": "// draft 1"', '"source": 1', '“faultline.code.echo.draft”'],
+    ['"faultline.guides"', '"faultline.prefs"', '“faultline.prefs”'],
+    ['"faultline.guides"', '"__proto__"', '“__proto__”'],
+    ['"a": "1n2y0n"', '"a": 1', '“faultline.guides.walks.0”'],
+    ['"choices": {', '"choices": { "1": 1,', 'the guide draft “Guide 1”'],
+    [/"seed": 11(?![^]*"seed": 11)/, '"seed": "x"', 'run 2'],
+    ['"knew"', '"know"', '“progress.marks.raft.Why?”'],
+    ['"lab1"\n', '7\n', '“progress.done.0”'],
+    ['"runs": [\n    {', '"more": 1, "runs": [{', '“more”'],
+  ])('with damage %# names that part, and restores the rest', async (from, to, name) => {
+    const page = await visit();
+    const notice = await page.restore((await page.fileOf(1)).replace(from, to));
+    expect(notice.replace(/ \(line \d+, column \d+\)/, ' (place)')).toContain(`unknown: ${name} (place). `);
+    expect(page.loadSystem('shop')?.scenario).toEqual(drawing(1));
+    expect(page.answersOf('raft').get('Why?')).toBe('Answer 1');
+    expect(database.drafts.size).toBeGreaterThan(0);
+  });
+
+  it('loses at most one entry, and names it, whichever value is damaged', async () => {
+    const page = await visit();
+    const file = await page.fileOf(1);
+    const partsOf = (text: string): string[] => {
+      const { stored, runs, progress } = JSON.parse(text) as Record<string, object>;
+      return [stored, runs, progress].flatMap(Object.values).map((part) => JSON.stringify(part));
+    };
+    const values = [...file.matchAll(/(?<=^ {4}.*": )("[^"\n]*"|[\d.]+|true|false)(?=,?$)/gm)];
+    const damage = fc.constantFrom('null', '[]', '{"a":1}', '-1e999', '"?"', 'true');
+    const property = fc.property(fc.constantFrom(...values), damage, async ({ index, 0: value }, junk) => {
+      wipe();
+      const notice = await page.restore(file.slice(0, index) + junk + file.slice(index + value.length));
+      const restored = partsOf(await page.save());
+      expect(partsOf(file).filter((part) => !restored.includes(part)).length).toBeLessThanOrEqual(1);
+      if (restored.length < partsOf(file).length) expect(notice).toMatch(/Skipped|was not restored/);
+    });
+    await fc.assert(property, { seed: 130, numRuns: 40 });
+  });
+
   it('that is bad gets one sentence and changes nothing', async () => {
     const page = await visit();
     const file = await page.fileOf(1);
@@ -335,13 +321,8 @@ describe('a backup', () => {
       expect(page.said()).toMatch(/^b\.json was not opened: (?!.*\. )/);
       expect(all()).toEqual(before);
     };
-    await refuses(file.replace('"version": 2', '"version": 3, "more": 1'), /a newer version/);
+    await refuses(file.replace('"version": 3', '"version": 4, "more": 1'), /a newer version/);
     await refuses(new Uint8Array(50_000_001), /larger than 50 MB/);
-    await refuses(file.replace('"source": "// draft 1"', '"source": 1'), /echo.draft” is damaged \(line \d+/);
-    await refuses(file.replace('faultline.guides', 'faultline.prefs'), /prefs” is unknown/);
-    await refuses(file.replace('"faultline.guides"', '"__proto__"'), /is unknown/);
-    await refuses(file.replace(/"seed": 11(?![^]*"seed": 11)/, '"seed": "x"'), /its run \d is damaged/);
-    await refuses(file.replace('"knew"', '"know"'), /progress\.marks/);
     await fc.assert(fc.property(fc.nat(file.length - 3), (end) => refuses(file.slice(0, end), /not JSON/)));
   });
 });

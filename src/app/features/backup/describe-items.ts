@@ -10,6 +10,7 @@ const CATEGORY_ORDER: readonly WorkCategory[] = [
   'challenge',
   'exercise',
   'guide draft',
+  'typed text',
   'recent run',
   'layout',
   'progress',

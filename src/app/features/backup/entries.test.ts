@@ -32,10 +32,11 @@ it('has each stored name in the backup, or a reason why not', () => {
 });
 
 it('finds the names in each file that stores something', () => {
-  // These take their names from other files: the two beside it, and `state/talks.ts`.
+  // These take their names from other files.
   expect(writers.filter(({ code }) => namesIn(code).length === 0).map(({ path }) => path)).toEqual([
     'features/progress/file.ts',
     'features/talk/store.ts',
+    'state/storage/versions.ts',
   ]);
 });
 

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { between, outlawProblem } from '../../../scenario/formats/checking';
 import { checkResult } from '../../../scenario/formats/results/guide-result';
-import { checkScenario } from '../../../scenario/formats/scenarios/schema';
+import { checkScenario, sloForm } from '../../../scenario/formats/scenarios/schema';
 import { parseGuideDraft } from '../guide/draft';
 import { parseStoredScenario } from '../../state/storage/systems';
 import { parseKeptTalk } from '../talk/stored';
@@ -17,8 +17,10 @@ import {
   mergeFailures,
   mergeGuideDraft,
   mergeLayout,
+  mergeLimits,
   mergeSystem,
   mergeTalk,
+  mergeTyped,
   mergeGuideProgress,
   type Merge,
 } from './merges';
@@ -29,6 +31,7 @@ export type WorkCategory =
   | 'challenge'
   | 'exercise'
   | 'guide draft'
+  | 'typed text'
   | 'recent run'
   | 'layout'
   | 'progress';
@@ -102,18 +105,26 @@ const ENTRY_KINDS: readonly EntryKind[] = [
     merge: mergeGuideDraft,
   },
   {
+    name: /^faultline\.typed\../,
+    category: 'typed text',
+    schema: v.object({ fields: v.record(v.string(), v.string()) }),
+    merge: mergeTyped,
+  },
+  {
     name: /^faultline\.guides$/,
     category: 'progress',
-    schema: v.object({
-      name: v.string(),
-      walks: v.array(
-        v.object({
-          /** The guide's fingerprint. */
-          mark: v.string(),
-          /** The index of the current slide. */
-          stop: v.number(),
-          result: schemaFrom((result) => checkResult(result).ok),
-        }),
+    schema: v.strictObject({
+      name: v.optional(v.string()),
+      walks: v.optional(
+        v.array(
+          v.object({
+            /** The guide's fingerprint. */
+            mark: v.string(),
+            /** The index of the current slide. */
+            stop: v.number(),
+            result: schemaFrom((result) => checkResult(result).ok),
+          }),
+        ),
       ),
     }),
     merge: mergeGuideProgress,
@@ -123,6 +134,14 @@ const ENTRY_KINDS: readonly EntryKind[] = [
     category: 'layout',
     schema: v.record(v.string(), v.object({ x: coordinateSchema, y: coordinateSchema })),
     merge: mergeLayout,
+  },
+  {
+    name: /^faultline\.report\.limits$/,
+    category: 'progress',
+    schema: v.object({
+      limits: v.array(v.object({ id: v.string(), ms: v.optional(v.number()), slo: v.optional(sloForm) })),
+    }),
+    merge: mergeLimits,
   },
 ];
 
@@ -135,7 +154,6 @@ const EXCLUDED_KEYS: readonly [name: RegExp, why: string][] = [
   [/^faultline\.prefs$/, 'Theme and open tools belong to a screen, and are no work.'],
   [/^react-resizable-panels:/, 'Sizes of panels belong to a screen.'],
   [/^faultline\.builder\.steps$/, 'The steps of undo lead to a drawing, which is saved itself.'],
-  [/^faultline\.report\.limits$/, 'The next report chooses a limit, and names it.'],
   [/^faultline\.hung\./, 'The watchdog stops such code again.'],
 ];
 
@@ -145,7 +163,6 @@ export const entryKindOf = (name: string): EntryKind | undefined =>
 export const exclusionReason = (name: string): string | undefined =>
   EXCLUDED_KEYS.find(([one]) => one.test(name))?.[1];
 
-/** Saving and restoring use this same check, so a file that the page has saved is never rejected. */
 export function isValidEntry(name: string, fields: unknown): fields is Fields {
   const kind = entryKindOf(name);
   if (!kind || fields !== fieldsOf(fields)) return false;

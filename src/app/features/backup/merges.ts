@@ -2,81 +2,99 @@
  * Merges each kind of backup entry (`theirs`) with the browser's entry (`ours`). Nothing in the browser is overwritten.
  */
 import { canonical } from '../../../challenges/shared/fairness';
-import { checkResult, writeResult, type Result } from '../../../scenario/formats/results/guide-result';
 import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { TALK_LIMITS } from '../../../scenario/formats/talks/talk-file';
 import { TALK_PREFIX } from '../../state/talks';
-import { parseGuideDraft } from '../guide/draft';
-import { parseStoredScenario } from '../../state/storage/systems';
-import { randomId, workFingerprint } from '../../state/storage/drafts';
-import { fieldsOf, type Fields } from '../../state/storage/storage';
-import { newOtherDraftKey } from './other-drafts';
+import { draftContent, parseGuideDraft } from '../guide/draft';
+import { joinAnswers } from '../progress/answers';
+import { versionId } from '../guide/walks';
+import { bestProgress, canonicalScenario } from '../../state/storage/designs';
+import { randomId } from '../../state/storage/drafts';
+import { fieldsOf, readText, type Fields } from '../../state/storage/storage';
+import { newVersionKey } from '../../state/storage/versions';
 import type { RestorePlan } from './plan';
 
 /** @returns true when the browser has another version, and both are kept */
 export type Merge = (plan: RestorePlan, name: string, theirs: Fields) => boolean;
 
-const SYSTEM_PREFIX = 'faultline.system.';
-const TITLE_SUFFIX = ' (from a backup)';
 const MAX_FAILING_RUNS = 5;
 
-const canonicalScenario = (scenario: unknown): string => canonical(parseStoredScenario(scenario));
+/** A kind of entry that the user knows by its title. */
+interface TitledKind {
+  prefix: string;
+  /** The field of the entry that holds the work, with its `title`. */
+  field: string;
+  maxTitleLength: number;
+  contentOf: (work: Fields) => string;
+}
 
-function hasSystem(plan: RestorePlan, scenario: unknown): boolean {
-  const wanted = canonicalScenario(scenario);
-  const { title } = fieldsOf(scenario);
-  return plan.keysStartingWith(SYSTEM_PREFIX).some((name) => {
-    const own = plan.read(name).scenario;
-    return fieldsOf(own).title === title && canonicalScenario(own) === wanted;
+const SYSTEMS: TitledKind = {
+  prefix: 'faultline.system.',
+  field: 'scenario',
+  maxTitleLength: LIMITS.titleLength,
+  contentOf: canonicalScenario,
+};
+const TALKS: TitledKind = {
+  prefix: TALK_PREFIX,
+  field: 'talk',
+  maxTitleLength: TALK_LIMITS.title,
+  contentOf: canonical,
+};
+
+/** Tells whether the browser has this work under this title. */
+function hasWork(plan: RestorePlan, { prefix, field, contentOf }: TitledKind, work: Fields): boolean {
+  return plan.keysStartingWith(prefix).some((key) => {
+    const own = fieldsOf(plan.read(key)[field]);
+    return own.title === work.title && contentOf(own) === contentOf(work);
   });
 }
 
-/**
- * Stores a scenario as a new user-built system, with a title suffix that distinguishes it from the browser's version.
- */
-function addCopy(plan: RestorePlan, source: unknown, savedAtMs: unknown): boolean {
-  const title = String(fieldsOf(source).title).slice(0, LIMITS.titleLength - TITLE_SUFFIX.length);
-  const scenario = { ...fieldsOf(source), title: title + TITLE_SUFFIX };
-  if (hasSystem(plan, scenario)) return false;
-  const id = randomId();
-  plan.write(SYSTEM_PREFIX + id, { id, scenario, stamp: randomId(), savedAtMs });
-  return true;
+/** Adds an entry under a new key, with a title that no other has. @returns false if an earlier restore has added it */
+function addCopy(plan: RestorePlan, kind: TitledKind, theirs: Fields): boolean {
+  const { prefix, field, maxTitleLength } = kind;
+  const work = fieldsOf(theirs[field]);
+  const entries = [
+    ...plan.keysStartingWith(prefix).map((key) => plan.read(key)),
+    ...Object.values(plan.theirs),
+  ];
+  const takenTitles = entries.map((entry) => fieldsOf(fieldsOf(entry)[field]).title);
+  for (let number = 1; ; number++) {
+    const suffix = number === 1 ? ' (from a backup)' : ` (from backup ${number})`;
+    const copy = { ...work, title: String(work.title).slice(0, maxTitleLength - suffix.length) + suffix };
+    if (hasWork(plan, kind, copy)) return false;
+    if (takenTitles.includes(copy.title)) continue;
+    const id = randomId();
+    plan.write(prefix + id, { ...theirs, ...('id' in theirs && { id }), [field]: copy });
+    return true;
+  }
 }
 
 /** Keeps both versions when they differ. A later timestamp does not prove that one includes the other's edits. */
-export const mergeSystem: Merge = (plan, name, theirs) => {
-  if (plan.has(name))
-    return !hasSystem(plan, theirs.scenario) && addCopy(plan, theirs.scenario, theirs.savedAtMs);
-  plan.write(name, theirs);
-  return false;
-};
+function mergeTitled(kind: TitledKind): Merge {
+  return (plan, name, theirs) => {
+    const work = fieldsOf(theirs[kind.field]);
+    if (hasWork(plan, kind, work)) return false;
+    const hasTitle = (key: string): boolean =>
+      readText(key) !== null && fieldsOf(plan.read(key)[kind.field]).title === work.title;
+    if (plan.has(name) || plan.keysStartingWith(kind.prefix).some(hasTitle))
+      return addCopy(plan, kind, theirs);
+    plan.write(name, theirs);
+    return false;
+  };
+}
 
-/** Like systems, two versions of a talk are both kept. */
-export const mergeTalk: Merge = (plan, name, theirs) => {
-  const isKnown = (talk: unknown): boolean =>
-    plan.keysStartingWith(TALK_PREFIX).some((key) => canonical(plan.read(key).talk) === canonical(talk));
-  const title = String(fieldsOf(theirs.talk).title).slice(0, TALK_LIMITS.title - TITLE_SUFFIX.length);
-  const copy = { ...fieldsOf(theirs.talk), title: title + TITLE_SUFFIX };
-  if (isKnown(theirs.talk) || isKnown(copy)) return false;
-  const hasConflict = plan.has(name);
-  if (hasConflict) plan.write(TALK_PREFIX + randomId(), { ...theirs, talk: copy });
-  else plan.write(name, theirs);
-  return hasConflict;
-};
+export const mergeSystem = mergeTitled(SYSTEMS);
+export const mergeTalk = mergeTitled(TALKS);
 
 export const mergeChallenge: Merge = (plan, name, theirs) => {
   const ours = plan.read(name);
-  const numbers = (field: string): number[] =>
-    [ours[field], theirs[field]].filter((one) => typeof one === 'number');
-  const [hints, costs] = [numbers('hints'), numbers('best')];
   const design = ours.design ?? theirs.design;
-  plan.write(name, {
-    design,
-    hints: hints.length > 0 ? Math.max(...hints) : undefined,
-    best: costs.length > 0 ? Math.min(...costs) : undefined,
-  });
+  plan.write(name, { design, ...bestProgress(ours, theirs) });
   const differs = Boolean(theirs.design) && canonicalScenario(theirs.design) !== canonicalScenario(design);
-  return differs && addCopy(plan, theirs.design, plan.savedAtMs);
+  return (
+    differs &&
+    addCopy(plan, SYSTEMS, { scenario: theirs.design, stamp: randomId(), savedAtMs: plan.savedAtMs })
+  );
 };
 
 /** Drafts may have no timestamp, so the browser's draft is kept, and the backup's is stored under another key. */
@@ -91,7 +109,7 @@ function mergeDraft(draftKeyOf: (name: string) => string, contentOf: (fields: Fi
     const isKnown = versions.some((one) => plan.has(one) && contentOf(plan.read(one)) === contentOf(theirs));
     if (!plan.has(name) && !(isKnown && name.includes('.other.'))) plan.write(name, theirs);
     else if (!isKnown) {
-      plan.write(newOtherDraftKey(draft), { savedAtMs: plan.savedAtMs, ...theirs });
+      plan.write(newVersionKey(draft), { savedAtMs: plan.savedAtMs, ...theirs });
       return true;
     }
     return false;
@@ -105,48 +123,50 @@ export const mergeCode = mergeDraft(
   ({ language, source }) => canonical([language, source]),
 );
 
-export const mergeGuideDraft = mergeDraft(baseKey, (fields) => {
-  const draft = parseGuideDraft(fields);
-  return canonical(draft && [draft.title, draft.choices, workFingerprint(draft.moment)]);
-});
+export const mergeGuideDraft = mergeDraft(baseKey, (fields) => draftContent(parseGuideDraft(fields)));
 
 const toFieldsList = (list: unknown): Fields[] => (Array.isArray(list) ? list.map(fieldsOf) : []);
 
-/** The browser's items, followed by the backup's items whose `key` the browser does not have. */
-function unionBy(ours: unknown, theirs: unknown, key: string): Fields[] {
-  const known = new Set(toFieldsList(ours).map((one) => one[key]));
-  return [...toFieldsList(ours), ...toFieldsList(theirs).filter((one) => !known.has(one[key]))];
+/** The browser's items, followed by the backup's items whose key the browser does not have. */
+function unionBy(ours: unknown, theirs: unknown, keyOf: (item: Fields) => unknown): Fields[] {
+  const known = new Set(toFieldsList(ours).map(keyOf));
+  return [...toFieldsList(ours), ...toFieldsList(theirs).filter((item) => !known.has(keyOf(item)))];
 }
 
 export const mergeFailures: Merge = (plan, name, theirs) => {
-  plan.write(name, { runs: unionBy(plan.read(name).runs, theirs.runs, 'seed').slice(0, MAX_FAILING_RUNS) });
+  const runs = unionBy(plan.read(name).runs, theirs.runs, ({ seed }) => seed);
+  plan.write(name, { runs: runs.slice(0, MAX_FAILING_RUNS) });
   return false;
 };
 
-/**
- * `answers` has two characters per guide slide: the chosen answer (0 for none), and whether the task is done (`n`: no).
- */
-function mergeResults(ours: Result, theirs: Result): Result {
-  const answers = ours.answers.replace(/[0n]/g, (own, at: number) => theirs.answers.at(at) ?? own);
-  return { ...ours, answers, tries: { ...theirs.tries, ...ours.tries } };
-}
-
-/** Merges the progress in each guide (`walks`, identified by `mark`). The backup only fills in unanswered slides. */
+/** Keeps all versions of the answers. The guide merges them when it opens. */
 export const mergeGuideProgress: Merge = (plan, name, theirs) => {
   const ours = plan.read(name);
-  const progressByGuide = unionBy(ours.walks, theirs.walks, 'mark').map((guideProgress) => {
-    const own = checkResult(guideProgress.result);
-    const other = checkResult(
-      toFieldsList(theirs.walks).find(({ mark }) => mark === guideProgress.mark)?.result,
-    );
-    return own.ok && other.ok
-      ? { ...guideProgress, result: writeResult(mergeResults(own.value, other.value)) }
-      : guideProgress;
-  });
   plan.write(name, {
     name: typeof ours.name === 'string' && ours.name !== '' ? ours.name : theirs.name,
-    walks: progressByGuide,
+    walks: unionBy(ours.walks, theirs.walks, versionId),
   });
+  return false;
+};
+
+/** Like positions, these are settings: the backup adds those that the browser lacks. */
+export const mergeLimits: Merge = (plan, name, theirs) => {
+  const theirLimits = toFieldsList(theirs.limits);
+  const limits = unionBy(plan.read(name).limits, theirLimits, ({ id }) => id);
+  plan.write(name, {
+    limits: limits.map((own) => ({ ...theirLimits.find(({ id }) => id === own.id), ...own })),
+  });
+  return false;
+};
+
+/** Where a field of a form has two texts, it gets both, and the user deletes the one that is not wanted. */
+export const mergeTyped: Merge = (plan, name, theirs) => {
+  const fields = new Map(Object.entries(fieldsOf(plan.read(name).fields)));
+  for (const [field, text] of Object.entries(fieldsOf(theirs.fields))) {
+    const own = fields.get(field);
+    fields.set(field, typeof own === 'string' ? joinAnswers(own, String(text)) : text);
+  }
+  plan.write(name, { fields: Object.fromEntries(fields) });
   return false;
 };
 

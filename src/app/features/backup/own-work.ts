@@ -1,4 +1,5 @@
 /** Lists the work that this browser holds, for the front page. The kinds of entries are those of a backup. */
+import { cardsOf } from '../../../scenario/cards/cards';
 import { checkMoment, type Moment } from '../../../scenario/formats/links/moment';
 import { CODE_LAB, OWN_LAB } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/text/wording';
@@ -46,7 +47,7 @@ const DESCRIBERS: Partial<Record<WorkCategory, Describe>> = {
   system: (id) => {
     const scenario = loadSystem(id)?.scenario;
     if (!scenario) return null;
-    const detail = counted(scenario.nodes.length, 'component');
+    const detail = counted(cardsOf(scenario).length, 'component');
     return { kind: 'System', title: scenario.title, detail, path: SAVED_SYSTEM_PATH + id };
   },
   talk: (id) => {

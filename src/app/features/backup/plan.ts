@@ -16,11 +16,14 @@ export const ENTRY_FORMAT: StorageFormat = { subject: 'entry', version: 1, migra
 export class RestorePlan {
   /** The time of the backup. */
   readonly savedAtMs: number;
+  /** The entries of the backup. */
+  readonly theirs: Fields;
   /** Counts the writes that change something. */
   changeCount = 0;
   private readonly pendingWrites = new Map<string, Fields>();
 
-  constructor(savedAtMs: number) {
+  constructor(savedAtMs: number, theirs: Fields) {
+    this.theirs = theirs;
     this.savedAtMs = savedAtMs;
   }
 

@@ -1,4 +1,4 @@
-/** Restores a backup into this browser atomically: either all of it is stored, or none. */
+/** Restores the valid parts of a backup atomically: either all of them are stored, or none. */
 import type { Checked } from '../../../patterns/reading/checked';
 import { counted } from '../../../scenario/text/wording';
 import { openNewest, useOwnSystem } from '../../state/own-system';
@@ -23,7 +23,7 @@ interface RestoreResult {
 }
 
 function planFor({ stored, progress, savedAtMs }: Backup): RestoreResult & { texts: Map<string, string> } {
-  const plan = new RestorePlan(savedAtMs);
+  const plan = new RestorePlan(savedAtMs, stored);
   const items: BackupItem[] = [];
   let conflicts = 0;
   // Systems come first, so that a design is not copied again when the file has its copy.
@@ -71,15 +71,19 @@ async function restore(backup: Backup): Promise<Checked<RestoreResult>> {
   return storageError(failure);
 }
 
-async function restoreValidParts(backup: Backup): Promise<Checked<RestoreResult & { notes: string[] }>> {
-  const { rest, notes } = await leaveOutInvalidSystems(backup);
+async function restoreFile(file: File): Promise<Checked<RestoreResult & { notes: string[] }>> {
+  if (file.size > MAX_BACKUP_BYTES)
+    return {
+      ok: false,
+      problem: `it is larger than ${MAX_BACKUP_MB} MB, and the page saves no such backup.`,
+    };
+  const read = readBackup(new Uint8Array(await file.arrayBuffer()));
+  if (!read.ok) return read;
+  const { rest, notes } = await leaveOutInvalidSystems(read.value.backup);
   const restored = await restore(rest);
-  return restored.ok ? { ok: true, value: { ...restored.value, notes } } : restored;
-}
-
-async function readBackupFile(file: File): Promise<Checked<Backup>> {
-  if (file.size <= MAX_BACKUP_BYTES) return readBackup(new Uint8Array(await file.arrayBuffer()));
-  return { ok: false, problem: `it is larger than ${MAX_BACKUP_MB} MB, and the page saves no such backup.` };
+  return restored.ok
+    ? { ok: true, value: { ...restored.value, notes: [...read.value.notes, ...notes] } }
+    : restored;
 }
 
 /** Opens the newest system if the builder is empty, which would otherwise look as if nothing had been restored. */
@@ -89,8 +93,7 @@ function openRestoredSystem(): void {
 }
 
 async function restoreAndNotify(file: File): Promise<void> {
-  const backup = await readBackupFile(file);
-  const restored = backup.ok ? await restoreValidParts(backup.value) : backup;
+  const restored = await restoreFile(file);
   if (!restored.ok) {
     notify(`${file.name} was not opened: ${restored.problem}`, 'bad', undefined, NOTICE_TOPIC);
     return;

@@ -21,9 +21,10 @@ export function storedRuns(databaseRuns: readonly StoredDraft[]): {
     const draft = readDraft(stored);
     const key = draft.ok ? stored.lab + workFingerprint(draft.value.moment) : '';
     if (!draft.ok) unreadable++;
-    else if (!runs.has(key)) {
+    else {
       const moment = { ...writeMoment(draft.value.moment) };
-      runs.set(key, { savedAtMs: stored.savedAtMs, changed: stored.changed !== 0, moment });
+      const newest = runs.get(key) ?? { savedAtMs: stored.savedAtMs, changed: false, moment };
+      runs.set(key, { ...newest, changed: newest.changed || stored.changed !== 0 });
     }
   }
   return { runs, unreadable };

@@ -5,6 +5,7 @@ import { currentProgress } from '../progress/file';
 import { notify } from '../../state/run/store';
 import { autosaveNow } from '../share/keep';
 import { allStoredDrafts } from '../share/shelf';
+import { hasBookmarks } from '../../state/storage/drafts';
 import { useShare } from '../../state/share';
 import {
   canReadStorage,
@@ -13,8 +14,16 @@ import {
   readText,
   type Fields,
 } from '../../state/storage/storage';
-import { isValidEntry, entryKindOf, exclusionReason } from './entries';
-import { MAX_BACKUP_BYTES, BACKUP_VERSION, type Backup } from './file';
+import { entryKindOf, exclusionReason } from './entries';
+import {
+  MAX_BACKUP_BYTES,
+  BACKUP_VERSION,
+  describePart,
+  describeParts,
+  validContent,
+  type Backup,
+  type BackupRun,
+} from './file';
 import { ENTRY_FORMAT } from './plan';
 import { storedRuns } from './runs';
 import { NOTICE_TOPIC, describeItems, type BackupItem } from './describe-items';
@@ -25,30 +34,48 @@ const NO_STORAGE_WARNING =
   'The browser’s storage could not be read, so the work of earlier visits may be missing: reload the page, and save again.';
 
 const blobOf = (backup: Backup): Blob =>
-  new Blob([`${JSON.stringify(backup, null, 2)}\n`], { type: 'application/json' });
+  new Blob([`${JSON.stringify({ faultline: 'backup', version: BACKUP_VERSION, ...backup }, null, 2)}\n`], {
+    type: 'application/json',
+  });
+
+/** A larger file could not be restored. Only runs can take that much space: old ones without a bookmark go first. */
+function trimRuns(backup: Backup): Backup {
+  let trimmed = backup;
+  const rank = ({ moment }: BackupRun): number => Number(hasBookmarks(moment));
+  while (trimmed.runs.length > 0 && blobOf(trimmed).size > MAX_BACKUP_BYTES) {
+    const runs = trimmed.runs.toSorted((a, b) => rank(b) - rank(a));
+    trimmed = { ...trimmed, runs: runs.slice(0, Math.floor(runs.length * 0.8)) };
+  }
+  return trimmed;
+}
+
+function storedEntries(): Fields {
+  const names = keysWithPrefix('faultline.').filter((name) => exclusionReason(name) === undefined);
+  return Object.fromEntries(
+    names.sort().map((name) => {
+      const read = parseVersioned(readText(name) ?? '', ENTRY_FORMAT);
+      return [name, read.ok ? read.value : null];
+    }),
+  );
+}
 
 /** Includes the changes that could not be written because the storage is full or blocked. */
-async function currentBackup(): Promise<{ backup: Backup; leftOut: number; readWarning: string | null }> {
+async function currentBackup(): Promise<{ backup: Backup; omissions: string[]; readWarning: string | null }> {
   if (useShare.getState().hasArrived) await autosaveNow();
   const databaseRuns = await allStoredDrafts().catch(() => null);
   const { runs, unreadable } = storedRuns(databaseRuns ?? []);
-  const names = keysWithPrefix('faultline.').filter((name) => exclusionReason(name) === undefined);
-  const stored: Record<string, Fields> = {};
-  for (const name of names.sort()) {
-    const read = parseVersioned(readText(name) ?? '', ENTRY_FORMAT);
-    if (read.ok && isValidEntry(name, read.value)) stored[name] = read.value;
-  }
-  const header = { faultline: 'backup', version: BACKUP_VERSION, savedAtMs: Date.now() } as const;
-  const backup = { ...header, stored, progress: currentProgress(), runs: [...runs.values()] };
-  // A larger file could not be restored. Only the runs from the database can take that much space.
-  while (backup.runs.length > 0 && blobOf(backup).size > MAX_BACKUP_BYTES)
-    backup.runs.length = Math.floor(backup.runs.length * 0.8);
+  const content = { stored: storedEntries(), progress: currentProgress() };
+  const { backup: valid, damaged } = validContent(content);
+  const backup = trimRuns({ ...valid, runs: [...runs.values()] });
+  const omittedRuns = unreadable + runs.size - backup.runs.length;
+  const omissions = [
+    ...(damaged.length > 0
+      ? [`Left out as unreadable: ${describeParts(damaged, (path) => describePart(content, path))}.`]
+      : []),
+    ...(omittedRuns > 0 ? [`Left out as unreadable or too large: ${counted(omittedRuns, 'run')}.`] : []),
+  ];
   const databaseWarning = databaseRuns ? null : NO_DATABASE_WARNING;
-  return {
-    backup,
-    leftOut: unreadable + runs.size - backup.runs.length + names.length - Object.keys(stored).length,
-    readWarning: canReadStorage() ? databaseWarning : NO_STORAGE_WARNING,
-  };
+  return { backup, omissions, readWarning: canReadStorage() ? databaseWarning : NO_STORAGE_WARNING };
 }
 
 function itemsOf({ stored, runs, progress: { done, answers, marks, rounds } }: Backup): BackupItem[] {
@@ -61,7 +88,7 @@ function itemsOf({ stored, runs, progress: { done, answers, marks, rounds } }: B
 }
 
 export async function saveBackup(): Promise<void> {
-  const { backup, leftOut, readWarning } = await currentBackup();
+  const { backup, omissions, readWarning } = await currentBackup();
   const contents = describeItems(itemsOf(backup));
   const day = new Date(backup.savedAtMs - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
   const name = `faultline-${day}.backup.json`;
@@ -72,9 +99,6 @@ export async function saveBackup(): Promise<void> {
     contents === ''
       ? emptyMessage
       : `Saved ${contents} in ${name}. Drop that file on the page to restore it.`;
-  const warnings = [
-    ...(leftOut > 0 ? [`Left out as unreadable or too large: ${counted(leftOut, 'item')}.`] : []),
-    ...(readWarning === null ? [] : [readWarning]),
-  ];
+  const warnings = readWarning === null ? omissions : [...omissions, readWarning];
   notify([says, ...warnings].join(' '), warnings.length > 0 ? 'warn' : 'calm', undefined, NOTICE_TOPIC);
 }

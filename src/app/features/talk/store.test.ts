@@ -146,7 +146,7 @@ describe('a backup', () => {
     kept.set('faultline.code.echo.draft', '{"language":"js","source":"// mine"}');
     tab.add('a');
     const file = await tab.save();
-    expect(JSON.parse(file)).toMatchObject({ version: 2 });
+    expect(JSON.parse(file)).toMatchObject({ version: 3 });
     kept.clear();
     expect(await tab.restore(file)).toBe('Restored 1 talk and 1 exercise.');
     tab.add('b');

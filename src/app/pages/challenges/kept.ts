@@ -25,7 +25,7 @@ const loadStoredFields = (challenge: Challenge) => ({
   ...loadFields(storageKeyOf(challenge), STORAGE_FORMAT),
 });
 
-interface ChallengeProgress {
+export interface ChallengeProgress {
   design: Scenario | null;
   /** The number of hints that are shown. */
   hints: number;
