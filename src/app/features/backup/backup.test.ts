@@ -323,6 +323,8 @@ describe('a backup', () => {
     };
     await refuses(file.replace('"version": 3', '"version": 4, "more": 1'), /a newer version/);
     await refuses(new Uint8Array(50_000_001), /larger than 50 MB/);
-    await fc.assert(fc.property(fc.nat(file.length - 3), (end) => refuses(file.slice(0, end), /not JSON/)));
+    await fc.assert(
+      fc.property(fc.nat(file.length - 3), (end) => refuses(file.slice(0, end), /not JSON|is empty/)),
+    );
   });
 });

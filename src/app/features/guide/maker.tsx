@@ -8,15 +8,10 @@ import type { Lab } from '../../../scenario/lab/types';
 import { Button } from '../../../ui/button';
 import { openGuideMaker, useDialogs } from '../../state/dialogs';
 import { formatMoment } from '../../../drawing/text/format';
-import { controller } from '../../state/run/controller';
-import { runIdentity } from '../../state/run/same-run';
 import { useLab } from '../../state/run/store';
-import { openMoment } from '../share/open';
-import { momentAt } from '../share/take';
 import { addBookmark } from '../timeline/bookmark-actions';
 import { runJob } from './run-job';
 import styles from './dialogs.module.css';
-import { editDraft, isDraftOfRun, loadGuideDraft, swapDraft, watchDrafts, type Draft } from './draft';
 import {
   chosenSlides,
   goalStartUs,
@@ -28,12 +23,11 @@ import {
 } from './make';
 
 import { SlideRow } from './maker-slide';
-import { OtherDrafts, type OpenDraft } from './other-drafts';
+import { OtherDrafts } from './other-drafts';
 import { guideLab } from './player';
 import { GuideSharing } from './guide-sharing';
+import { useDraft } from './use-draft';
 import { addSlidesForGoal } from './goal-shortcut';
-
-const EMPTY_DRAFT: Draft = { title: '', choices: {} };
 
 /** Shows the form once a run is open. */
 export function GuideMaker() {
@@ -45,43 +39,7 @@ export function GuideMaker() {
 
 function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   const labId = useLab((state) => state.labId);
-  const [stored, setStored] = useState(() => loadGuideDraft(labId));
-  const [isOpening, setOpening] = useState(false);
-  /** Null until the user has typed something, or has opened a draft. */
-  const [draft, setDraft] = useState(() =>
-    stored && isDraftOfRun(stored.moment, log) ? editDraft(stored) : null,
-  );
-  const edit = (change: (now: Draft) => Partial<Draft>): void => {
-    setDraft((own) => {
-      const now = own ?? editDraft(null);
-      return { ...now, ...change(now) };
-    });
-  };
-  const [run, setRun] = useState(runIdentity(spec));
-  // Another run lacks the bookmarks, and must not replace the one that the draft has stored.
-  if (run !== runIdentity(spec)) {
-    const now = loadGuideDraft(labId);
-    setRun(runIdentity(spec));
-    setStored(now);
-    setDraft(now && !isOpening && isDraftOfRun(now.moment, log) ? editDraft(now) : null);
-  }
-  useEffect(
-    () =>
-      watchDrafts(labId, () => {
-        const now = loadGuideDraft(labId);
-        setStored(now);
-        if (now && isDraftOfRun(now.moment, log)) setDraft((own) => own ?? editDraft(now));
-      }),
-    [labId, log],
-  );
-  const { title, choices } = draft ?? EMPTY_DRAFT;
-  const moment = useMemo(() => {
-    const candidate = controller.resumePoint();
-    return candidate && momentAt({ ...candidate, spec: { ...spec, log } }, null);
-  }, [spec, log]);
-  useEffect(() => {
-    if (moment) draft?.save(draft, moment);
-  }, [draft, moment]);
+  const { title, choices, moment, edit, offered, openDraft, isOpening } = useDraft(labId, spec, log);
   const name = title.trim() || spec.scenario.title.slice(0, GUIDE_LIMITS.title);
   const slides = useMemo(() => (moment ? slidesOf(moment, choices) : []), [moment, choices]);
   const checked = useMemo(
@@ -101,21 +59,13 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
     slides.some(({ goal }) => goal),
     choose,
   );
-  const openDraft: OpenDraft = async (saved, otherName) => {
-    setOpening(true);
-    const isOpen = await openMoment(saved.moment, 'Your draft').finally(() => {
-      setOpening(false);
-    });
-    if (isOpen && otherName !== undefined) swapDraft(labId, otherName);
-    if (isOpen) setDraft(editDraft(saved));
-  };
   // The draft's run appears before its texts. A guide that was saved in between would lack them.
   if (isOpening) return <p role="status">Opening your draft…</p>;
   return (
     <div className={styles.stack}>
-      {stored && !draft && (
-        <Button className={styles.multiline} onClick={() => void openDraft(stored)}>
-          Go on with your draft{stored.title && ` “${stored.title}”`}
+      {offered && (
+        <Button className={styles.multiline} onClick={() => void openDraft(offered)}>
+          Go on with your draft{offered.title && ` “${offered.title}”`}
         </Button>
       )}
       <OtherDrafts labId={labId} open={openDraft} />
