@@ -12,6 +12,9 @@ test('a flowchart is typed, saved, and dropped again', async ({ page }) => {
   };
   await read('graph TD\nStart --> Stop');
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('These look like steps');
+  await page.reload();
+  await page.getByRole('button', { name: 'Your Mermaid flowchart' }).click();
+  await expect(page.getByRole('textbox', { name: 'Flowchart' })).toHaveValue(/Start --> Stop/);
   await read('---\ntitle: Bills\n---\ngraph LR\nusers --> billing --> db');
   await expect(page.getByRole('row', { name: /^billing/ })).toContainText('It uses a store.');
   await page.getByRole('combobox', { name: 'What db becomes' }).selectOption('Database with replicas');

@@ -67,7 +67,7 @@ export async function openFiles(dropped: readonly File[]): Promise<void> {
     (files.length > 1 || !(parsed.ok || (bytes.ok && hasNodes(bytes.value)))) &&
     (await containResults(files))
   ) {
-    addFiles(files);
+    await addFiles(files);
     navigate('/class');
     return;
   }
@@ -112,7 +112,7 @@ function hasNodes(bytes: Uint8Array): boolean {
 export async function openOnClassPage(files: readonly File[]): Promise<void> {
   const bytes = files.length === 1 && files[0] ? await bytesOf(files[0]) : null;
   if (bytes?.ok && (hasNodes(bytes.value) || holdsTalk(bytes.value))) await openFiles(files);
-  else addFiles(await restoreBackupsAmong(files));
+  else await addFiles(await restoreBackupsAmong(files));
 }
 
 /**

@@ -41,6 +41,7 @@ import { useLab } from '../../state/run/store';
 import { MAX_LINK_CHARS } from '../share/link';
 import { useVerdict } from '../../state/run/judge-challenge';
 import { useLink } from '../share/use-link';
+import { useChallengeForm } from './use-form';
 
 /** The number of runs from which the initial targets are derived, and which check that the challenge is not trivial. */
 const QUICK_CHECK_SEEDS = 4;
@@ -114,24 +115,23 @@ function Form({
   first: Challenge;
   measured: ChallengeVerdict;
 }) {
-  const [texts, setTexts] = useState({ title: initial.title, brief: initial.brief, hints: '', next: '' });
-  const [limits, setLimits] = useState({
-    answered: String(initial.targets[0]?.atLeast),
-    ms: String(initial.targets[1]?.atMost),
-    budget: String(initial.budget),
-  });
-  const [givenParts, setGivenParts] = useState<string[]>([]);
-  const [offeredIds, setOfferedIds] = useState(initial.offers);
-  const [showsReference, setShowsReference] = useState(true);
+  const { texts, limits, givenParts, offeredIds, showsReference, change } = useChallengeForm(
+    initial,
+    captured,
+  );
+  const { answered, ms, budget } = limits;
+  const setGivenParts = (names: string[]): void => {
+    change('given', names.join(' '));
+  };
   const task = useMemo(
     (): Challenge => ({
       ...draftOf(kinds, captured, givenParts),
       rules: initial.rules,
       offers: offeredIds,
-      budget: Number(limits.budget),
-      targets: targetsOf(Number(limits.answered), Number(limits.ms)),
+      budget: Number(budget),
+      targets: targetsOf(Number(answered), Number(ms)),
     }),
-    [captured, initial, givenParts, offeredIds, limits],
+    [captured, initial, givenParts, offeredIds, answered, ms, budget],
   );
   const challenge = useMemo(
     () => ({
@@ -148,7 +148,7 @@ function Form({
       <Field
         value={texts[name]}
         onChange={({ target }) => {
-          setTexts({ ...texts, [name]: target.value });
+          change(name, target.value);
         }}
       />
     </label>
@@ -162,7 +162,7 @@ function Form({
         step="any"
         value={limits[name]}
         onChange={({ target }) => {
-          setLimits({ ...limits, [name]: target.value });
+          change(name, target.value);
         }}
       />
       <small>
@@ -193,7 +193,7 @@ function Form({
                   key={id}
                   checked={offeredIds.includes(id)}
                   onChange={() => {
-                    setOfferedIds(toggled(offeredIds, id));
+                    change('offered', toggled(offeredIds, id).join(' '));
                   }}
                 >
                   {title}
@@ -207,7 +207,7 @@ function Form({
           <Checkbox
             checked={showsReference}
             onChange={() => {
-              setShowsReference(!showsReference);
+              change('reference', showsReference ? 'no' : 'yes');
             }}
           >
             Include my system as the reference. Students can find it, so leave it out of an exam.

@@ -18,6 +18,7 @@ import { currentVariant } from '../../state/lesson/variant';
 import { withDisplayMode } from '../../state/address';
 import { asCompareAddress, compareSegmentsOf, isCompareAddress } from '../../state/compare-tab';
 import { frameCode, linkCode } from './embed-code';
+import { useTypedText } from '../../state/storage/typed';
 import styles from './embedding.module.css';
 import { embedActions, FIRST_FAULT_ACTION } from './embed-actions';
 
@@ -119,8 +120,9 @@ function Embedding({ link, moment }: SharedMoment) {
 
 function LinkCode({ address }: { address: string }) {
   const [actions] = useState(() => embedActions(useLab.getState()));
-  const [chosen, setChosen] = useState(actions[0]?.does ?? CUSTOM_ACTION);
-  const [custom, setCustom] = useState('');
+  const labId = useLab((state) => state.labId);
+  const [custom, setCustom] = useTypedText('embed-action', labId);
+  const [chosen, setChosen] = useState(custom === '' ? (actions[0]?.does ?? CUSTOM_ACTION) : CUSTOM_ACTION);
   const problem = useActionError(chosen === CUSTOM_ACTION ? custom : '');
   const title = actions.find(({ does }) => does === chosen)?.title ?? custom;
   const text = title.charAt(0).toLowerCase() + title.slice(1);

@@ -38,8 +38,8 @@ function addNoteAction(id: string): Notice['action'] {
   };
 }
 
-export function renameBookmark(bookmark: Bookmark, note: string): void {
-  void changeLog(`note at ${formatMoment(bookmark.us)}`, {
+export async function renameBookmark(bookmark: Bookmark, note: string): Promise<void> {
+  await changeLog(`note at ${formatMoment(bookmark.us)}`, {
     kind: 'bookmark',
     bookmark: { ...bookmark, note },
   });

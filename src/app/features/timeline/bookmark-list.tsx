@@ -8,6 +8,7 @@ import { shortcutOf } from '../../state/actions/keys';
 import { formatMoment } from '../../../drawing/text/format';
 import { NONE, useLab } from '../../state/run/store';
 import { addBookmark, deleteBookmark, goToBookmark, renameBookmark } from './bookmark-actions';
+import { useTypedText } from '../../state/storage/typed';
 import styles from './bookmarks.module.css';
 import { useTimeTools } from './tools';
 
@@ -50,6 +51,16 @@ function BookmarkRow({ mark: bookmark }: { mark: Bookmark }) {
   );
   const isEditingNote = useTimeTools((tools) => tools.editingNoteId === bookmark.id);
   const time = formatMoment(bookmark.us);
+  const labId = useLab((state) => state.labId);
+  const [typed, setTyped] = useTypedText(
+    'bookmarks',
+    `${labId} ${bookmark.id} ${bookmark.us}`,
+    bookmark.note,
+  );
+  const commitNote = async (): Promise<void> => {
+    if (typed.trim() !== bookmark.note) await renameBookmark(bookmark, typed.trim());
+    setTyped(bookmark.note);
+  };
   return (
     <li className={styles.row}>
       <Button
@@ -65,9 +76,11 @@ function BookmarkRow({ mark: bookmark }: { mark: Bookmark }) {
       </label>
       <input
         id={id}
-        key={bookmark.note}
         className={styles.note}
-        defaultValue={bookmark.note}
+        value={typed}
+        onChange={({ target }) => {
+          setTyped(target.value);
+        }}
         placeholder="What happens here?"
         maxLength={200}
         autoComplete="off"
@@ -75,12 +88,9 @@ function BookmarkRow({ mark: bookmark }: { mark: Bookmark }) {
         onFocus={() => {
           useTimeTools.setState({ editingNoteId: null });
         }}
-        onBlur={(event) => {
-          const note = event.target.value.trim();
-          if (note !== bookmark.note) renameBookmark(bookmark, note);
-        }}
+        onBlur={() => void commitNote()}
         onKeyDown={(event) => {
-          if (event.key === 'Enter') event.currentTarget.blur();
+          if (event.key === 'Enter' || event.key === 'Escape') event.currentTarget.blur();
         }}
       />
       <IconButton

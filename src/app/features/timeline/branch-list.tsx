@@ -14,6 +14,7 @@ import { changeLog } from '../../state/run/log-changes';
 import { compareWith, stopComparing } from '../../state/run/overlay';
 import { describeDivergence } from '../../state/run/divergence';
 import { useLab } from '../../state/run/store';
+import { useTypedText } from '../../state/storage/typed';
 import styles from './branches.module.css';
 
 export function BranchList() {
@@ -135,13 +136,15 @@ function BranchButtons({
 
 function Rename({ branch: { id, title }, onDone }: { branch: Branch; onDone: () => void }) {
   const field = useId();
+  const labId = useLab((state) => state.labId);
+  const [name, setName] = useTypedText('branches', `${labId} ${id} ${title}`, title);
   return (
     <form
       className={styles.rename}
       onSubmit={(event) => {
         event.preventDefault();
-        const name = new FormData(event.currentTarget).get('title');
-        if (typeof name === 'string' && name.trim() !== '' && name !== title) {
+        setName(title);
+        if (name.trim() !== '' && name !== title) {
           void changeLog(`rename ${title}`, { kind: 'rename', branch: id, title: name });
         }
         onDone();
@@ -157,9 +160,11 @@ function Rename({ branch: { id, title }, onDone }: { branch: Branch; onDone: () 
       </label>
       <input
         id={field}
-        name="title"
         className={styles.field}
-        defaultValue={title}
+        value={name}
+        onChange={({ target }) => {
+          setName(target.value);
+        }}
         maxLength={60}
         autoComplete="off"
         ref={selectText}

@@ -75,17 +75,20 @@ interface TextProps extends Pick<RowProps, 'title' | 'help' | 'note' | 'guess' |
   /** With a unit, even an empty one, the field is numeric. */
   unit?: string;
   placeholder?: string;
+  /** For a longer text: where it is stored until it is applied. `Esc` then applies it, and does not discard it. */
+  unapplied?: { text: string | undefined; store: (text: string | undefined) => void };
 }
 
-export function TextField({ value, set, unit, placeholder, ...row }: TextProps) {
+export function TextField({ value, set, unit, placeholder, unapplied, ...row }: TextProps) {
   const id = useId();
   const [draft, setDraft] = useState<{ text: string; baseValue: string; problem: string | null } | null>(
-    null,
+    unapplied?.text === undefined ? null : { text: unapplied.text, baseValue: value, problem: null },
   );
   const activeDraft = draft?.baseValue === value ? draft : null;
   const commit = (): void => {
     if (!activeDraft) return;
     const problem = activeDraft.text.trim() === value ? null : set(activeDraft.text.trim());
+    if (problem === null) unapplied?.store(undefined);
     setDraft(problem === null ? null : { ...activeDraft, problem });
   };
   return (
@@ -106,6 +109,7 @@ export function TextField({ value, set, unit, placeholder, ...row }: TextProps) 
           aria-description={row.help}
           onChange={({ target }) => {
             setDraft({ text: target.value, baseValue: value, problem: null });
+            unapplied?.store(target.value);
           }}
           onFocus={({ target }) => {
             target.select();
@@ -113,7 +117,7 @@ export function TextField({ value, set, unit, placeholder, ...row }: TextProps) 
           onBlur={commit}
           onKeyDown={({ key, currentTarget }) => {
             if (key === 'Enter') commit();
-            if (key === 'Escape' && activeDraft) setDraft(null);
+            if (key === 'Escape' && activeDraft && !unapplied) setDraft(null);
             else if (key === 'Escape') currentTarget.blur();
           }}
         />

@@ -21,6 +21,7 @@ import { kinds } from '../../state/kinds';
 import { FixButtons, TextWithCardLinks } from './status-line';
 import { Params } from './params';
 import { PartIcon } from './part-icon';
+import { saveTyped, useTyped } from '../../state/storage/typed';
 import styles from './settings.module.css';
 import { ZonesField } from './zones-field';
 
@@ -86,12 +87,16 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
   );
 }
 
+const NOTES_FORM = 'card-notes';
+
 function CardSettings({ card }: { card: DrawnCard }) {
   const builder = useBuilder();
   const { scenario, limits, apply } = builder;
   const { name, front, part, count } = card;
   const [, pluralUnit] = unitOf(part);
   const pitfall = trapOf(kinds, scenario, name);
+  const typedNotes = useTyped(NOTES_FORM);
+  const noteKey = `${scenario.title} ${name}`;
   const setName = (text: string): string | null => {
     const newName = text.replace(/\s+/g, '-');
     const rejection = apply(rename(kinds, scenario, name, newName));
@@ -125,6 +130,12 @@ function CardSettings({ card }: { card: DrawnCard }) {
             title="Note"
             placeholder="none"
             value={noteOf(card)}
+            unapplied={{
+              text: typedNotes[noteKey],
+              store: (text) => {
+                saveTyped(NOTES_FORM, { [noteKey]: text });
+              },
+            }}
             set={(text) => apply(setNote(scenario, name, text))}
           />
         </section>

@@ -18,13 +18,14 @@ import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './class.module.css';
 import { useGrading } from './use-grading';
-import { clearResults, setPastedResults, useClass } from '../../state/class';
+import { clearResults, usePastedResults, useResultFiles, useUnstoredFiles } from '../../state/class';
 import { Table } from './table';
 
 export function ClassPage() {
-  const { text, files } = useClass();
+  const [text] = usePastedResults();
+  const files = useResultFiles();
   const { tables, unread, notes, done } = useGrading(text, files);
-  const resultCount = tables.reduce((sum, { rows }) => sum + rows.length, 0);
+  const resultCount = tables.reduce((sum, { table }) => sum + table.rows.length, 0);
   useEffect(() => {
     document.title = 'Results of a class · Faultline';
   }, []);
@@ -41,7 +42,7 @@ export function ClassPage() {
         <h1>Teach a class</h1>
         <div className={styles.steps}>
           <AssignmentForm />
-          <ResultsInput />
+          <ResultsInput files={files} />
         </div>
         <p role="status" className={styles.status}>
           {done !== null && (
@@ -68,7 +69,7 @@ export function ClassPage() {
           </section>
         )}
         {tables.map((table, i) => (
-          <Table key={i} table={table} />
+          <Table key={i} {...table} />
         ))}
       </main>
       <FileDrop onFiles={(files) => void openOnClassPage(files)} says="Drop the files with the results" />
@@ -156,8 +157,9 @@ function OutageTask() {
   );
 }
 
-function ResultsInput() {
-  const { text, files } = useClass();
+function ResultsInput({ files }: { files: readonly File[] }) {
+  const [text, setPastedResults] = usePastedResults();
+  const unstoredCount = useUnstoredFiles((unstored) => unstored.files.length);
   const fileInput = useRef<HTMLInputElement>(null);
   return (
     <section>
@@ -198,6 +200,13 @@ function ResultsInput() {
           </Button>
         )}
       </div>
+      {(text !== '' || files.length > 0) && (
+        <p>
+          The results stay in this browser until you clear them.
+          {unstoredCount > 0 &&
+            ` A reload forgets ${counted(unstoredCount, 'file')}: too large to store, or no text.`}
+        </p>
+      )}
     </section>
   );
 }

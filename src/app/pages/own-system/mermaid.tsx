@@ -4,6 +4,7 @@ import { fromMermaid, type Imported } from '../../../builder/mermaid/from-mermai
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { kinds } from '../../state/kinds';
+import { useTypedText } from '../../state/storage/typed';
 import { Guesses } from '../../features/mermaid/guesses';
 import styles from './own.module.css';
 
@@ -13,7 +14,7 @@ const EXAMPLE = `flowchart LR
 
 /** Asks for a flowchart, shows which component was guessed for each box, and opens the result as a new system. */
 export function FromMermaid({ onClose }: { onClose: () => void }) {
-  const [text, setText] = useState('');
+  const [text, setText] = useTypedText('mermaid', 'flowchart');
   const [problem, setProblem] = useState<string | null>(null);
   const [guessed, setGuessed] = useState<Imported | null>(null);
   const flowchart = text.trim() === '' ? EXAMPLE : text;
@@ -25,7 +26,10 @@ export function FromMermaid({ onClose }: { onClose: () => void }) {
         onBack={() => {
           setGuessed(null);
         }}
-        onDrawn={onClose}
+        onDrawn={() => {
+          setText('');
+          onClose();
+        }}
       />
     );
   return (

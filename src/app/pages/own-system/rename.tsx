@@ -1,9 +1,10 @@
 /** The dialog that renames the open user-built system. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { replaceLab, useLab } from '../../state/run/store';
+import { useTypedText } from '../../state/storage/typed';
 import styles from './own.module.css';
 import { changeScenario, useOwnSystem } from '../../state/own-system';
 
@@ -11,11 +12,13 @@ function rename(title: string): void {
   const { system, isEditing } = useOwnSystem.getState();
   changeScenario({ ...system.scenario, title });
   const { lab } = useLab.getState();
-  if (lab && !isEditing) replaceLab({ ...lab, scenario: { ...lab.scenario, title } });
+  const saved = useOwnSystem.getState().system.scenario;
+  if (lab && !isEditing) replaceLab({ ...lab, scenario: { ...lab.scenario, title: saved.title } });
 }
 
 export function Rename({ onClose }: { onClose: () => void }) {
-  const [title, setTitle] = useState(useOwnSystem.getState().system.scenario.title);
+  const { id, scenario } = useOwnSystem(({ system }) => system);
+  const [title, setTitle] = useTypedText('rename', id, scenario.title);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // The dialog first gives the focus to its own button.
@@ -33,6 +36,7 @@ export function Rename({ onClose }: { onClose: () => void }) {
         className={styles.rename}
         onSubmit={(event) => {
           event.preventDefault();
+          setTitle(scenario.title);
           rename(title.trim());
           onClose();
         }}

@@ -2,6 +2,8 @@
 import { useState } from 'react';
 import type { ExchangePicture } from '../../../nodes/display/view';
 import { Button } from '../../../ui/button';
+import { useLab } from '../../state/run/store';
+import { saveTyped, useTyped } from '../../state/storage/typed';
 import { toInputLine, MAX_REQUEST_LENGTH, findBearerToken, withToken } from './draft';
 import styles from './exchange.module.css';
 
@@ -20,7 +22,11 @@ export function Editor({
   onSend: (line: string) => void;
 }) {
   const [title, setTitle] = useState('');
-  const [edited, setEdited] = useState<string | null>(null);
+  const labId = useLab((state) => state.labId);
+  const edited = useTyped('http-request')[labId] ?? null;
+  const setEdited = (text: string | null): void => {
+    saveTyped('http-request', { [labId]: text ?? undefined });
+  };
   const example = examples.find((one) => one.title === title) ?? examples[0] ?? { title: '', text: '' };
   const draft = edited ?? example.text;
   const line = toInputLine(draft);

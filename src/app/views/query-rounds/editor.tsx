@@ -1,17 +1,25 @@
 /** The GraphQL query editor of the query rounds view. */
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
 import { offerToPlay } from '../../state/run/offer-to-play';
+import { clearTyped, useTypedText } from '../../state/storage/typed';
 import styles from './query-rounds.module.css';
 
 /** The longest text that a simulator input can carry. */
 const MAX_QUERY_LENGTH = 200;
 
+const FORM = 'graphql';
+
 /** The text of a query. The user can change it, and let the server run it. */
 export function Editor({ server, text, children }: { server: string; text: string; children: ReactNode }) {
-  const [draft, setDraft] = useState(text);
+  const [draft, setDraft] = useTypedText(FORM, 'query', text);
   const query = draft.trim().replace(/\s+/g, ' ');
+  const [ranQuery, setRanQuery] = useState<string | null>(null);
+  // The typed text is used up once the view shows its query.
+  useEffect(() => {
+    if (ranQuery === query && query === text) clearTyped(FORM);
+  }, [ranQuery, query, text]);
   const errorMessage =
     query.length > MAX_QUERY_LENGTH
       ? `A query has at most ${MAX_QUERY_LENGTH} characters, not ${query.length}.`
@@ -19,6 +27,7 @@ export function Editor({ server, text, children }: { server: string; text: strin
   const run = async (): Promise<void> => {
     if (errorMessage !== null) return;
     await controller.act({ action: 'do', target: server, args: query === '' ? ['query'] : ['query', query] });
+    setRanQuery(query);
     offerToPlay();
   };
   return (

@@ -32,7 +32,7 @@ export function View() {
   const log = userQuery ?? last;
   return (
     <section className={styles.view} aria-label="Query rounds">
-      <Editor key={log?.text} server={server.id} text={log?.text ?? ''}>
+      <Editor server={server.id} text={log?.text ?? ''}>
         {userQuery && (
           <Button
             onClick={() => {

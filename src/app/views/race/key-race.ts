@@ -46,8 +46,6 @@ export const SAMPLE_KEYS = sampleKeys();
 
 interface KeyRaceState {
   labId: string;
-  /** The text in the field. */
-  text: string;
   finishedRace: FinishedRace | null;
   /** The progress of the running race, from 0 to 1; null when none is running. */
   done: number | null;
@@ -59,7 +57,6 @@ interface KeyRaceState {
 
 const IDLE: KeyRaceState = {
   labId: '',
-  text: SAMPLE_KEYS,
   finishedRace: null,
   done: null,
   problems: [],

@@ -13,7 +13,10 @@ import {
   type KeySource,
 } from './key-race';
 import { readersStream } from './readers-stream';
+import { useTypedText } from '../../state/storage/typed';
 import styles from './race.module.css';
+
+const useKeyList = () => useTypedText('cache-keys', 'keys', SAMPLE_KEYS);
 
 /** Longer pasted text is used directly, because putting it into the text area would be slow. */
 const MAX_FIELD_LENGTH = 50_000;
@@ -25,7 +28,8 @@ const MAX_CAPACITY = 1_000_000;
  * of the run.
  */
 export function ListForm({ runCapacity }: { runCapacity: number }) {
-  const { done, text } = useKeyRace();
+  const { done } = useKeyRace();
+  const [text] = useKeyList();
   /** The size that the user has chosen; null before that. */
   const [capacity, setCapacity] = useState<number | null>(null);
   const [ttlReads, setTtlReads] = useState<number | null>(null);
@@ -103,7 +107,7 @@ export function ListForm({ runCapacity }: { runCapacity: number }) {
 
 /** The field for typing and pasting keys. */
 function ListField({ onLongPaste }: { onLongPaste: (text: string) => void }) {
-  const text = useKeyRace((state) => state.text);
+  const [text, setText] = useKeyList();
   const onPaste = (event: ClipboardEvent): void => {
     const pasted = event.clipboardData.getData('text/plain');
     if (pasted.length <= MAX_FIELD_LENGTH) return;
@@ -119,7 +123,7 @@ function ListField({ onLongPaste }: { onLongPaste: (text: string) => void }) {
         value={text}
         onPaste={onPaste}
         onChange={(event) => {
-          useKeyRace.setState({ text: event.target.value });
+          setText(event.target.value);
         }}
       />
     </label>
