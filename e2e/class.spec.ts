@@ -55,8 +55,11 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   );
   await button(page, 'Change settings…').click();
   await expect(page.locator('[data-knob="clients.ratePerSec"]')).toHaveCount(0);
-  await choose(page, 'Load-balancing policy', 'least connections');
+  await choose(page, 'Load-balancing policy', 'random');
   await button(page, 'Try it').click();
+  await expect(card).toContainText('Goal missed');
+  await page.getByRole('button', { name: /^Policy/ }).click();
+  await page.getByRole('menuitemradio', { name: /^Least connections/ }).click();
   await expect(card).toContainText('Goal met: 0 requests failed.');
   await button(page, 'Your result').click();
   await expect(page.getByRole('dialog')).toContainText(
@@ -67,7 +70,8 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
 
   await page.goto('/#/class');
   await page.getByLabel('Results', { exact: true }).fill(result);
-  await expect(page.getByRole('row', { name: /=Zoë/ })).toContainText('2 of 2');
+  await page.reload();
+  await expect(page.getByRole('row', { name: /=Zoë/ })).toContainText(/2 of 2.*\(lb\): “least connections”/i);
   await expect(page.getByRole('region', { name: 'Not read' })).toBeHidden();
   expect(await barriers(page)).toEqual([]);
   expect((await saved(page, 'Save as CSV'))[1]).toContain(`"'=Zoë"`);

@@ -5,7 +5,7 @@ import type { Lab, LabKnob } from '../lab/types';
 import { settingSpecOf, type Naming } from './input-label';
 
 /** The spec of the knob `<group>.present`, which sets the number of nodes in a group. */
-function groupSizeSpec(lab: Lab | null, group: string): NumberSpec | undefined {
+function groupSizeSpec(lab: Pick<Lab, 'scenario'> | null, group: string): NumberSpec | undefined {
   const members = lab?.scenario.nodes.filter((node) => node.group === group) ?? [];
   if (members.length === 0) return undefined;
   return {
@@ -25,7 +25,7 @@ function groupSizeSpec(lab: Lab | null, group: string): NumberSpec | undefined {
 
 /** Undefined when its node or parameter does not exist. */
 export function knobSpecOf(
-  lab: Lab | null,
+  lab: Pick<Lab, 'scenario' | 'knobs'> | null,
   naming: Naming | undefined,
   { target, title, range }: LabKnob,
 ): ParamSpec | undefined {

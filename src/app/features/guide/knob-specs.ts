@@ -1,12 +1,12 @@
 /** Helpers for the knobs that the user may change to meet a goal: their specs, values and labels in the current lab. */
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { Clip, ParamSpec } from '../../../protocol/messages';
-import { knobWords, type Trouble } from '../../../scenario/formats/guides/guide-goal';
+import type { Trouble } from '../../../scenario/formats/guides/guide-goal';
 import type { Lab, LabKnob } from '../../../scenario/lab/types';
-import { valueText } from '../../../scenario/text/wording';
 import { knobSpec } from '../../state/run/knob-spec';
 import { useLab, type LabState } from '../../state/run/store';
 import type { Knobs } from '../../state/guide';
+import { describeKnobsBy } from './knob-words';
 
 export type KnobWithSpec = LabKnob & { spec: ParamSpec };
 
@@ -37,20 +37,10 @@ export function labStateWithKnobs(knobs: Knobs): LabState {
   return { ...state, log: null, spec: state.spec && { ...state.spec, knobs } };
 }
 
-export function knobLabel({ target, spec }: KnobWithSpec): string {
-  return `${spec.title} (${target.slice(0, target.lastIndexOf('.'))})`;
-}
-
-export function formatKnobValue({ spec }: KnobWithSpec, value: Knobs[string]): string {
-  const text = valueText(spec, value);
-  return spec.type === 'choice' ? `“${text}”` : text;
-}
-
-/** Lists changed knobs by the labels of their controls: `Load-balancing policy (lb): “least connections”`. */
+/** Lists changed knobs by the labels of their controls in the lab on screen. */
 export function describeKnobs(knobs: Knobs): string {
-  const phrases = Object.entries(knobs).map(([target, value]) => {
-    const knob = withSpecs([{ target }]).at(0);
-    return knob ? `${knobLabel(knob)}: ${formatKnobValue(knob, value)}` : knobWords({ [target]: value });
-  });
-  return phrases.join(', ');
+  const state = useLab.getState();
+  return describeKnobsBy(knobs, (target) =>
+    knobSpec(state, state.lab?.knobs.find((knob) => knob.target === target) ?? { target }),
+  );
 }

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { ActionName } from '../../../kernel/shared/input';
 import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';
-import { stopSetup, type Act, type Guide } from '../../../scenario/formats/guides/guide';
+import { stopSetup, type Act, type Goal, type Guide } from '../../../scenario/formats/guides/guide';
 import { readWork, workCode } from '../../../scenario/formats/results/guide-result';
 import { builtIn } from '../../../scenario/model/parts';
 import { animate, lab, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
@@ -170,6 +170,61 @@ describe('a guide', () => {
     await done(tryGoal({ 'back.workers': 2 }));
     await done(Promise.all([nextStop(), nextStop(), nextStop()]));
     expect([now().index, now().attempt, state().spec?.knobs]).toEqual([1, null, {}]);
+  });
+
+  describe('at a goal', () => {
+    async function openGoal(limits: Pick<Goal, 'knobs' | 'most'> = {}) {
+      const aims = [{ says: 'answers', metric: 'throughputPerSec', stat: 'count', atLeast: 1 }] as const;
+      const goal = { says: 'Answer.', fromSec: 0.5, aims, ...limits };
+      return openGuide(0, { id: 'own', title: 'A goal', stops: [{ atSec: 1, caption: 'Try.', goal }] });
+    }
+    const values = { 'back.workers': 3 };
+    const ways: Record<string, () => Promise<void>> = {
+      'a typed input': async () =>
+        (await import('../../state/run/controller')).controller.act({
+          action: 'set',
+          target: 'back.workers',
+          args: [3],
+        }),
+      'a switch or a variant': async () =>
+        (await import('../../state/run/apply-settings')).applySettings('', values, ''),
+      'a replay': async () => (await import('../../state/run/baseline')).replayWithSettings('', values),
+      'a preset': async () => (await import('../../state/run/baseline')).restartWithKnobs(values),
+    };
+
+    it.each(Object.keys(ways))('takes a change by %s as an attempt', async (way) => {
+      const { done, now, state } = await openGoal();
+      await Promise.all([import('../../state/run/apply-settings'), import('../../state/run/baseline')]);
+      await done(ways[way]());
+      await animate(60);
+      expect(now()).toMatchObject({
+        phase: 'standing',
+        tries: { 0: values },
+        judged: { 0: { isMet: true } },
+      });
+      expect(state().spec?.knobs).toEqual(values);
+    });
+
+    it.each([
+      [undefined, { 'back.workers': 3, 'front.workers': 7 }],
+      [1, { 'front.workers': 7 }],
+    ])('adds a change to the attempt on screen, within a limit of %s', async (most, expected) => {
+      const { act, now } = await openGoal({ knobs: ['back.workers', 'front.workers'], most });
+      await act('set', 'back.workers', 3);
+      await animate(60);
+      await act('set', 'front.workers', 7);
+      await animate(60);
+      expect(now().tries).toEqual({ 0: expected });
+    });
+
+    it('says why a locked setting, or a change after a fault of the user’s, does not count', async () => {
+      const { act, now, state } = await openGoal();
+      await act('set', 'back.serviceTimeMs', 1);
+      expect(state().notices.at(-1)?.text).toMatch(/does not count.*part of the workload/);
+      await act('set', 'back.workers', 3);
+      expect(state().notices.at(-1)?.text).toMatch(/does not count.*back to the guide/);
+      expect([now().phase, now().tries]).toEqual(['astray', {}]);
+    });
   });
 
   it('stays when the run starts over, and ends with its lab', async () => {

@@ -8,6 +8,7 @@ import { ENDING, type GuideLab } from '../../../scenario/formats/guides/guide-go
 import type { Lab } from '../../../scenario/lab/types';
 import { labelOf } from '../../state/run/naming';
 import { controller } from '../../state/run/controller';
+import { divertSettingsTo } from '../../state/run/divert-settings';
 import { runIdentity } from '../../state/run/same-run';
 import { showStep } from '../../state/run/steps';
 import { knobAliases, notify, select, showLabOfSlide, useLab, type LabState } from '../../state/run/store';
@@ -15,6 +16,7 @@ import { dismissBanners, useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
 import { runJob } from './run-job';
 import { awaitsCause, evaluateResponse } from './on-call';
+import { attemptWith } from './goal-attempt';
 import { classifyUserAction } from './guide-actions';
 import { guideInputs, moveRunTo, noteGuideInputs, setInputs, type SlideRuns } from './move-run';
 import { allowsStepping } from './steps';
@@ -361,4 +363,11 @@ function watchSlide(state: LabState, before: LabState, guide: Guide, index: numb
 }
 
 useLab.subscribe(watchRun);
+divertSettingsTo((values) => {
+  const knobs = attemptWith(values);
+  if (!knobs) return false;
+  useGuide.setState(({ turned, index }) => ({ turned: { ...turned, [index]: knobs } }));
+  void tryGoal(knobs);
+  return true;
+});
 watchVariant();

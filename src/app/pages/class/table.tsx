@@ -1,12 +1,7 @@
 /** The table of a class's results for one assignment: a row for each student, and a column for each question. */
 import { Check, FileDown, Minus, X } from 'lucide-react';
 import { useState } from 'react';
-import {
-  csvOfTables,
-  type Cell,
-  type ClassTable,
-  type Row,
-} from '../../../scenario/formats/results/class-table';
+import { csvOfTables, type Cell, type Row } from '../../../scenario/formats/results/class-table';
 import { nameFor } from '../../../scenario/formats/file-names';
 import { dateWords } from '../../../scenario/formats/results/guide-result';
 import { counted } from '../../../scenario/text/wording';
@@ -14,12 +9,13 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { saveBlob } from '../../../ui/save-file';
 import styles from './class.module.css';
+import type { ShownTable } from './use-grading';
 
 const ICONS = { good: Check, bad: X, skipped: Minus };
 const OUTCOME_LABELS = { good: 'One point', bad: 'No point', skipped: 'Left out' };
 
-export function Table({ table }: { table: ClassTable }) {
-  const { title, columns, rows, students, findings, remarks } = table;
+export function Table({ table, shown = table }: ShownTable) {
+  const { title, columns, rows, students, findings, remarks } = shown;
   /** The sort order: by the column with this index, by total `points`, or by name (null). */
   const [order, setOrder] = useState<number | 'points' | null>(null);
   const sortValue = (row: Row): number =>

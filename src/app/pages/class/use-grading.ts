@@ -12,8 +12,15 @@ import { tableOf, type ClassTable } from '../../../scenario/formats/results/clas
 import { judgeDesign, createJudgingPool } from '../../state/run/judge-challenge';
 import { jobRunnerOf, type WorkerPool } from '../../state/run/worker-pool';
 
+export interface ShownTable {
+  /** It names settings as the command line does. The CSV file has this one. */
+  table: ClassTable;
+  /** The same, with settings as the students saw them. */
+  shown?: ClassTable;
+}
+
 export interface GradingState {
-  tables: ClassTable[];
+  tables: ShownTable[];
   /** One message for each result that could not be read or graded. */
   unread: string[];
   notes: string[];
@@ -44,7 +51,7 @@ async function gradeSources(
   const collected = await collectResults(sources);
   const { piles, unread, notes } = collected;
   const [client] = pool.clients;
-  const tables: ClassTable[] = [];
+  const tables: ShownTable[] = [];
   for (const [i, assignment] of piles.entries()) {
     const { lab, guide } = assignment;
     if (!client) break;
@@ -59,21 +66,29 @@ async function gradeSources(
           onProgress((i + fraction) / piles.length);
         },
       );
-      tables.push(tableOf(results));
+      const { describeSettings } = await import('./settings-words');
+      tables.push({
+        table: tableOf(results),
+        shown: tableOf(results, (knobs) => describeSettings(lab, knobs)),
+      });
     } catch (error) {
       unread.push(describeUngraded(assignment, error));
     }
   }
   tables.push(
-    ...(await challengeTables(
-      collected,
-      (challenge, design) => judgeDesign(pool, challenge, design),
-      onProgress,
-    )),
+    ...(
+      await challengeTables(
+        collected,
+        (challenge, design) => judgeDesign(pool, challenge, design),
+        onProgress,
+      )
+    ).map((table) => ({ table })),
   );
   if (collected.exercises.length > 0)
     tables.push(
-      ...(await (await import('../exercise/class')).gradeCodeSubmissions(collected, onProgress, signal)),
+      ...(await (await import('../exercise/class')).gradeCodeSubmissions(collected, onProgress, signal)).map(
+        (table) => ({ table }),
+      ),
     );
   return { tables, unread, notes, done: null };
 }
@@ -101,7 +116,7 @@ export function useGrading(text: string, files: readonly File[]): GradingState {
       void grade()
         .catch(() => ({
           ...EMPTY_STATE,
-          unread: ['The lab of these results could not be loaded. Reload the page, and paste them again.'],
+          unread: ['The lab of these results could not be loaded. Reload the page.'],
         }))
         .then((graded) => {
           if (!signal.aborted) setGrading(graded);

@@ -6,6 +6,7 @@ import type { Clip, InputLog, RunSpec } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/shared/log';
 import { controller } from './controller';
 import { shouldCompareAgain } from './divergence';
+import { divertSettings } from './divert-settings';
 import { markSameRun } from './same-run';
 import { notify, knobAliases, knobValue, useLab, type Baseline } from './store';
 import { storeBaseline } from './store-actions';
@@ -86,6 +87,7 @@ export async function swapWithBaseline(): Promise<void> {
  * @param changed the changed knobs; by default all. Earlier inputs that change them are left out
  */
 export async function restartWithKnobs(knobs: RunSpec['knobs'], changed?: readonly string[]): Promise<void> {
+  if (divertSettings(knobs)) return;
   const { baseline, trial } = useLab.getState();
   await (baseline && !trial ? replayWithKnobs(knobs, changed) : controller.restart(knobs));
 }
@@ -98,6 +100,7 @@ export async function replayWithSettings(
 ): Promise<void> {
   const state = useLab.getState();
   if (Object.entries(values).every(([target, value]) => knobValue(state, target) === value)) return;
+  if (divertSettings(values)) return;
   const isReplayed = await replayWithKnobs(
     { ...state.spec?.knobs, ...values },
     Object.keys(values),

@@ -12,6 +12,7 @@ import { createLog } from '../../../run/shared/log';
 import type { Lab } from '../../../scenario/lab/types';
 import { forPrograms, loadForPrograms } from '../programs/load';
 import { isMissingCode, WorkerClient } from './client';
+import { divertInputs } from './divert-settings';
 import { PinnedRun } from './pinned-run';
 import { FrameBus } from './frame-bus';
 import { recordUndoStep, recordLeavingLab } from './history';
@@ -318,6 +319,7 @@ export class RunController {
   /** Adds an input at the playhead. In the past this starts a branch, and the old future is kept. */
   async act(act: ActionRequest): Promise<void> {
     if (this.leaveReplay) await this.leaveReplay();
+    if (divertInputs([act])) return;
     // During a jump the latest frame shows the time that the run is leaving.
     const from = this.playback.value === 'seeking' ? undefined : this.frames.latest?.position;
     const request = this.request('act', { ...act, label: labelOf(act) });
@@ -381,15 +383,13 @@ export class RunController {
     params: Requests[T]['ask'],
     run = this.run,
   ): Promise<ResponseOf<T> | null> {
-    if (!this.client || run === 0) return null;
-    return this.client.request(type, run, params).catch(reportMissingCode);
+    return this.client && run !== 0 ? this.client.request(type, run, params).catch(reportMissingCode) : null;
   }
 
   /** Opens a hidden run for comparison, and returns its id; null when it could not be opened. */
   async openHidden(spec: RunSpec): Promise<RunId | null> {
     const run = ++this.runs;
-    const opened = await this.request('open', { lab: useLab.getState().labId, spec, at: null }, run);
-    return opened ? run : null;
+    return (await this.request('open', { lab: useLab.getState().labId, spec, at: null }, run)) ? run : null;
   }
 
   closeRun(run: RunId): void {

@@ -8,6 +8,7 @@ import { OWN_LAB } from '../../../scenario/system/types';
 import { knobSpecOf } from '../../../scenario/text/knob-spec';
 import { controller } from './controller';
 import { restartWithKnobs } from './baseline';
+import { divertSettings } from './divert-settings';
 import { currentKnobs, knobValue, siblingValues, splitTarget, useLab, type LabState } from './store';
 
 /** The specification of a knob; undefined when its node or parameter does not exist. */
@@ -76,7 +77,8 @@ export async function setKnob(target: string, spec: ParamSpec, value: ParamValue
   const input = knobInput(state, target, spec, value);
   if (input) await controller.act(input);
   else if (isPinned(state)) await restartWithKnobs({ ...state.spec?.knobs, [target]: value }, [target]);
-  else await controller.restart({ ...currentKnobs(state), [target]: value });
+  else if (!divertSettings({ [target]: value }))
+    await controller.restart({ ...currentKnobs(state), [target]: value });
 }
 
 /** Prefixes the title of a knob in a user-built system with its node's name, for places without section headings. */

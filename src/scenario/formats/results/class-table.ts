@@ -77,7 +77,12 @@ interface Item<T = Marked> extends Pick<Column, 'kind' | 'says' | 'right'> {
   isDisputed?: (marked: T) => boolean;
 }
 
-function itemsOf({ question, task, goal, onCall }: Stop, index: number, rights: Rights): Item[] {
+function itemsOf(
+  { question, task, goal, onCall }: Stop,
+  index: number,
+  rights: Rights,
+  describeKnobs: typeof knobWords,
+): Item[] {
   const items: Item[] = [];
   const held = rights[index] ?? [];
   const isDisputedAt =
@@ -122,7 +127,7 @@ function itemsOf({ question, task, goal, onCall }: Stop, index: number, rights: 
         return {
           outcome: isMet ? 'good' : 'bad',
           says,
-          knobs: knobWords(work.tries[index]) || 'no setting changed',
+          knobs: describeKnobs(work.tries[index]) || 'no setting changed',
         };
       },
     });
@@ -147,8 +152,11 @@ function keyOf(name: string): string {
   return name.normalize('NFKC').toLowerCase();
 }
 
-export function tableOf({ guide, rights, marked, copies, remarks }: ClassResults): ClassTable {
-  const items = guide.stops.flatMap((stop, index) => itemsOf(stop, index, rights));
+export function tableOf(
+  { guide, rights, marked, copies, remarks }: ClassResults,
+  describeKnobs = knobWords,
+): ClassTable {
+  const items = guide.stops.flatMap((stop, index) => itemsOf(stop, index, rights, describeKnobs));
   const table = tableBy(guide.title, items, marked, copies);
   return { ...table, remarks: [...remarks, ...table.remarks] };
 }
