@@ -1,6 +1,6 @@
 /** From the list of challenges to the table of a class. */
 import type { Page } from '@playwright/test';
-import { barriers, drop, expect, node, test, workbench } from './support';
+import { barriers, drop, expect, menu, node, test, workbench } from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Challenge' });
@@ -27,6 +27,13 @@ test('a design fails, is watched, fixed, passed and handed in', async ({ page })
 
   await button(page, 'Watch it go wrong').click();
   await expect(node(page, 'api')).toBeVisible();
+  await page.reload();
+  await expect(button(page, 'Back to the challenge')).toBeVisible();
+  await menu(page, node(page, 'api'), 'Crash');
+  await page.getByRole('link', { name: 'Faultline' }).first().click();
+  const work = page.getByRole('region', { name: 'Your work' });
+  await expect(work.getByRole('link')).toHaveText([/^Run A hundred/, /^Design A hundred/]);
+  await work.getByRole('link', { name: /^Run/ }).click();
   await button(page, 'Back to the challenge').click();
   for (let more = 0; more < 2; more++) await button(page, 'One more of api').click();
   await button(page, 'Check my design').click();

@@ -97,8 +97,11 @@ test('a distance runs on real links, a cell plays on them, and Back keeps the nu
   const settings = await workbench(page).openTool('Settings');
   const network = settings.getByRole('button', { name: /^Network/ });
   await expect(network).toHaveText('real distances');
-  await button(page, 'Back to Compare').click();
+  await page.reload();
+  await expect(network).toHaveText('real distances');
+  await button(page, 'Compare').click();
   await expect(field(page, 'Round trip between replicas')).toHaveValue('70 ms');
+  await expect(page.getByText('Changed settings')).toBeHidden();
 
   await button(page, 'Diagram').click();
   await expect(network).toHaveText('slowed for watching');

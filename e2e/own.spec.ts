@@ -1,7 +1,7 @@
 /** An own system is a lab of its own: it is kept, and it travels as a link. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { command, drop, expect, goTo, node, openAt, test, workbench } from './support';
+import { command, drop, expect, goTo, menu, node, openAt, test, workbench } from './support';
 
 const manual = readFileSync(new URL('../docs/reference/system-files.md', import.meta.url), 'utf8');
 const shop = /```json\n(.*?)```/s.exec(manual)?.[1] ?? '';
@@ -41,11 +41,53 @@ test('a dropped file gets its own page, says why requests fail, and travels as a
   await expect(node(page, 'lb')).toBeVisible();
 });
 
+test('looking at an example or an old run saves no system, and typed text outlasts Esc and a reload', async ({
+  page,
+}) => {
+  const systems = () =>
+    page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('.system.')));
+  const openMaker = async (): Promise<void> => {
+    await workbench(page).share('Make an assignment');
+    await button(page, 'Challenge').click();
+  };
+  await page.goto('/#/build');
+  await button(page, 'Shop with payments').click();
+  await page.reload();
+  await expect(title(page)).toHaveText('Shop with payments');
+  expect(await systems()).toEqual([]);
+
+  await button(page, 'Run').click();
+  await menu(page, page.locator('.react-flow__node').nth(1), 'Crash');
+  await openMaker();
+  await page.getByRole('textbox', { name: 'Task' }).fill('Survive the crash.');
+  await page.keyboard.press('Escape');
+  await page.reload();
+  await expect(button(page, 'Edit')).toBeVisible();
+  await expect(page.locator('.react-flow__node').first()).toBeVisible();
+  await openMaker();
+  await expect(page.getByRole('textbox', { name: 'Task' })).toHaveValue('Survive the crash.');
+  await page.keyboard.press('Escape');
+
+  await button(page, 'Edit').click();
+  await rename(page, 'Newer shop');
+  await page.goto('/#/');
+  await page.getByRole('link', { name: /^Run Shop with payments/ }).click();
+  await expect(title(page)).toHaveText('Shop with payments');
+  expect(await systems()).toHaveLength(1);
+  await page.goto('/#/');
+  await page
+    .getByRole('link', { name: /Build a system/ })
+    .first()
+    .click();
+  await expect(title(page)).toHaveText('Newer shop');
+});
+
 test('two tabs that change one system keep both versions, and a deleted one comes back @slow', async ({
   page,
 }) => {
   await page.goto('/#/build');
   await button(page, 'Shop with payments').click();
+  await choose(page, 'Add to your systems');
   const other = await page.context().newPage();
   await other.goto('/#/build');
   await rename(other, 'Theirs');

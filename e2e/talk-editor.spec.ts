@@ -2,7 +2,19 @@
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
-import { barriers, clock, drop, expect, goTo, isAlive, openAt, press, test, workbench } from './support';
+import {
+  barriers,
+  clock,
+  command,
+  drop,
+  expect,
+  goTo,
+  isAlive,
+  openAt,
+  press,
+  test,
+  workbench,
+} from './support';
 
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 const slide = (page: Page, number: number) =>
@@ -51,6 +63,7 @@ test('a slide keeps its followed request and its bar, and only a proposed captio
   await press(page, 't');
   await button(dialog, 'Edit talk').click();
   const captionOf = (number: number): Locator => slide(page, number).getByLabel('Caption');
+  await select(page, 1);
   const proposed = await captionOf(1).inputValue();
   const replace = async (number: number, says: string): Promise<void> => {
     await select(page, number);
@@ -90,6 +103,22 @@ test('a slide keeps its followed request and its bar, and only a proposed captio
     await page.goto(`/#/talk${mode}/g/2.${packed}.e`);
     await expectRequest();
   }
+});
+
+test('a slide that is opened in its lab stays selected, also after a reload', async ({ page }) => {
+  await openAt(page, 'load-balancing', 4);
+  for (const then of ['Done', 'Done', 'Edit talk']) {
+    await press(page, 't');
+    await button(page.getByRole('dialog'), then).click();
+  }
+  await select(page, 2);
+  await button(slide(page, 2), 'Open in its lab').click();
+  await expect(page.getByText(/^Slide 2: /)).toBeVisible();
+  await page.reload();
+  await expect(page.getByText(/^Your run: /)).toBeVisible();
+  await command(page, 'Edit talk');
+  await button(page, 'Replace with the moment on screen').click();
+  await expect(page.getByRole('dialog')).toContainText('Slide 2 has the moment on screen now');
 });
 
 test('a talk from three labs is edited, saved with all work, and restored', async ({

@@ -49,3 +49,7 @@ export function isTalkAddress(fragment: string): boolean {
 export function labPath(labId: string, variantId?: string): string {
   return variantId === undefined ? `/${labId}` : `/${labId}/variant/${variantId}`;
 }
+
+export function isChallengePath(path: string): boolean {
+  return path.startsWith('/challenges/');
+}

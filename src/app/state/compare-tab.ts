@@ -10,19 +10,18 @@ import {
   type ComparePlace,
 } from '../../scenario/lab/compare-path';
 import type { ChartedChoice } from '../../scenario/lab/variants';
+import { formatInput } from '../../scenario/text/words';
 import { displayModeOf, withDisplayMode } from './address';
 import { updateEntry } from './history-entry';
 import { runIdentity } from './run/same-run';
 import { rerunSelectors, useLab, type LabState } from './run/store';
-import { entryRunId } from './storage/entry-runs';
+import { fieldsOf } from './storage/storage';
 
 /** A cell whose run was opened. */
 interface WatchedCell {
   plan: Plan;
   run: CellRun;
   chart: ChartedChoice;
-  /** The history entry of its run, which follows that of the matrix. */
-  entry: string | null;
 }
 
 /** `place` is what the address names, also that of an embed. */
@@ -56,7 +55,14 @@ export function watchedCell({ spec, log }: LabState): WatchedCell | undefined {
   return JSON.stringify(inputs) === JSON.stringify(cell?.run.inputs) ? cell : undefined;
 }
 
+/** A text that tells a run from those with other settings, inputs or another seed. */
+function runText({ knobs, seed, log }: RunSpec): string {
+  return JSON.stringify([Object.entries(knobs).sort(), seed, currentBranch(log).inputs.map(formatInput)]);
+}
+
+/** The history entry, which follows that of the matrix, notes the run too, because it outlasts a reload. */
 export function noteWatchedCell(spec: RunSpec, cell: WatchedCell): void {
+  updateEntry({ watched: runText(spec) });
   watchedCells.set(runIdentity(spec), cell);
   rerunSelectors();
 }
@@ -81,9 +87,9 @@ export function followCompareAddress(): () => void {
 
 /** From the run of a cell it goes back to the matrix, and so to the user's own run. */
 export function openCompare(): void {
-  const state = useLab.getState();
+  const { spec, log } = useLab.getState();
   if (useCompareTab.getState().isOpen) return;
-  if (entryRunId() !== null && watchedCell(state)?.entry === entryRunId()) {
+  if (spec && log && fieldsOf(history.state).watched === runText({ ...spec, log })) {
     history.back();
     return;
   }

@@ -38,7 +38,7 @@ interface Dialogs {
   outcome: string | null;
   /** What the user has typed while the command palette was still loading. */
   typed: string;
-  /** The id of the slide that was added last. */
+  /** The id of the slide that was added, selected or opened last. */
   slideId: string;
   /** The guide editor, a panel that stays while dialogs come and go. `goal`: it has still to set up a goal. */
   guideMaker: 'guide' | 'goal' | null;
@@ -164,6 +164,10 @@ export function cancelResume(): void {
 
 export function showAddedSlide(slideId: string, resume: boolean): void {
   useDialogs.setState({ open: 'slide', resume, slideId });
+}
+
+export function selectSlide(slideId: string): void {
+  useDialogs.setState({ slideId });
 }
 
 export function storeTypeAhead(typed: string): void {

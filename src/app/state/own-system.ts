@@ -8,9 +8,23 @@ import { emptyScenario, OWN_LAB, type Scenario } from '../../scenario/system/typ
 import { requestPersistence } from './storage/persistence';
 import { controller } from './run/controller';
 import { notify, type ResumePoint } from './run/store';
-import { displayModeOf } from './address';
 import { randomId } from './storage/drafts';
-import { saveSystem, findSavedCopy, savedSystems, removeSystem, type OwnSystem } from './storage/systems';
+import {
+  saveSystem,
+  findSavedCopy,
+  isChangedElsewhere,
+  loadSystem,
+  savedSystems,
+  removeSystem,
+  type OwnSystem,
+} from './storage/systems';
+
+/** The challenge of a run: its limits, whether all hints are shown, and a callback that accepts a fixed design. */
+export interface RunChallenge {
+  limits: Limits;
+  isHinted: boolean;
+  take: (design: Scenario) => void;
+}
 
 /** How a run starts. The defaults are those of a lab: the scenario's seed, some seconds in, playing. */
 export interface RunOptions {
@@ -23,12 +37,9 @@ export interface RunOptions {
   playing?: boolean;
   /** The run and position from a link, a recording or a draft, and the name of that source. */
   brought?: { moment: Moment; name: string };
-  /** The page that opened the run, for a link back to it. The system is then not saved. */
-  back?: { title: string; path: string };
-  /**
-   * For a run from a challenge: its limits, whether all hints are shown, and a callback that accepts a fixed design.
-   */
-  challenge?: { limits: Limits; isHinted: boolean; take: (design: Scenario) => void };
+  /** The path of the challenge or lab that opened the run, for a link back to it. The system cannot be edited here. */
+  back?: string;
+  challenge?: RunChallenge;
   /** Called once the run is open. */
   onOpen?: () => void;
 }
@@ -62,16 +73,15 @@ export const useOwnSystem = create<OwnSystemState>(() => ({
   left: null,
 }));
 
-/** Opens a scenario as a system, and saves it unless one with the same content is saved already. */
+/** Opens a scenario as the saved system with the same content, or else as one that its first edit saves. */
 export function openSystem(scenario: Scenario, options: OpenOptions = {}): void {
-  const fresh = { id: randomId(), scenario };
-  // What an embedded page shows is not the user's own work.
-  const shouldSave =
-    scenario.nodes.length > 0 && !options.from?.back && displayModeOf(location.hash)[0] !== 'embed';
-  openSavedSystem(shouldSave ? (findSavedCopy(scenario) ?? saveSystem(fresh)) : fresh, {
-    isEditing: false,
-    ...options,
-  });
+  const saved = scenario.nodes.length > 0 && !options.from?.back ? findSavedCopy(scenario) : undefined;
+  openSavedSystem(saved ?? { id: randomId(), scenario }, { isEditing: false, ...options });
+}
+
+/** Saves a scenario that the user has made by copying or importing, and opens it for editing. */
+export function createSystem(scenario: Scenario): void {
+  openSavedSystem(findSavedCopy(scenario) ?? saveSystem({ id: randomId(), scenario }));
 }
 
 /** Opens a saved system, by default for editing. */
@@ -110,8 +120,30 @@ export function changeScenario(scenario: Scenario): void {
   requestPersistence();
   resetUrl();
   useOwnSystem.setState({ system });
+  const { title } = system.scenario;
   if (system.id !== before.id)
-    notify('Another tab has changed this system. Both versions are kept: see the menu at the title.', 'warn');
+    notify(
+      `Another tab has changed this system. Both versions are kept, and this one is “${title}”.`,
+      'warn',
+    );
+  else if (title !== scenario.title) notify(`Saved as “${title}”, beside your “${scenario.title}”.`);
+}
+
+/** Saves the open system, if it has only been looked at so far. */
+export function keepSystem(): void {
+  const { system, from } = useOwnSystem.getState();
+  if (system.stamp === undefined && !from.back) changeScenario(system.scenario);
+}
+
+/** Moves cards during a run. That is no reason to save a system that has only been looked at. */
+export function rearrange(scenario: Scenario): void {
+  const { system } = useOwnSystem.getState();
+  if (system.stamp === undefined) useOwnSystem.setState({ system: { ...system, scenario } });
+  else changeScenario(scenario);
+}
+
+export function setRunChallenge(challenge: RunChallenge | undefined): void {
+  useOwnSystem.setState(({ from }) => ({ from: { ...from, challenge } }));
 }
 
 export function runSystem(from: RunOptions = {}): void {
@@ -124,10 +156,17 @@ export function editSystem(): void {
   useOwnSystem.setState({ isEditing: true, left: controller.resumePoint() });
 }
 
-/** Deletes the open system. @returns a function that brings it back, or null if the browser refuses */
-export function deleteSystem(): (() => void) | null {
+/**
+ * Deletes the open system. A version that another tab has saved meanwhile is not deleted, but opened.
+ * @returns a function that brings the system back, or else why it stays
+ */
+export function deleteSystem(): (() => void) | 'changed' | 'refused' {
   const { system } = useOwnSystem.getState();
-  if (!removeSystem(system)) return null;
+  if (isChangedElsewhere(system)) {
+    openSavedSystem(loadSystem(system.id) ?? system);
+    return 'changed';
+  }
+  if (!removeSystem(system)) return 'refused';
   openNewest();
   return () => {
     openSavedSystem(saveSystem(system));

@@ -42,6 +42,8 @@ interface ShareState {
   openPart?: (part: LabPart) => Promise<void>;
   /** For a user-built system: loads it as it is drawn now. Its run may have begun with another scenario. */
   loadDesign?: () => Promise<Lab>;
+  /** For a user-built system: see `back` of `Moment`. */
+  back?: string;
   /** Simulated time up to which a long run is being replayed. */
   replayingUs: number | null;
 }

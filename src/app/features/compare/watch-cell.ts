@@ -15,7 +15,6 @@ import { offerLesson } from '../../state/lesson/store';
 import { setOpenViews } from '../../state/open-views';
 import { controller } from '../../state/run/controller';
 import { NONE, notify, replaceLab, useLab } from '../../state/run/store';
-import { entryRunId } from '../../state/storage/entry-runs';
 import { withGuides } from '../guide/with-guides';
 
 /** The run opens this long before its fault, at the lab's pace. */
@@ -74,7 +73,7 @@ export async function watchCell(
   };
   const us = Math.max(0, faultUs - Math.round(LEAD_SEC * scenario.pace * US_PER_S));
   pushRunEntry();
-  const cell = { plan, run, chart: chartOf(variant, figure, run), entry: entryRunId() };
+  const cell = { plan, run, chart: chartOf(variant, figure, run) };
   noteWatchedCell(spec, cell);
   const at = { branch: log.current, us, events: Number.MAX_SAFE_INTEGER };
   if (!(await controller.openUndoable(`watch “${variant.title}”`, { spec, at }))) return;

@@ -16,7 +16,7 @@ import {
   type GuideVersion,
 } from '../../../run/shared/guide-versions';
 import { isOutage, type Guide } from '../../../scenario/formats/guides/guide';
-import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
+import { checkGuide, writeGuide, type OwnGuide } from '../../../scenario/formats/guides/guide-file';
 import {
   disputedKeys,
   readResult,
@@ -35,6 +35,7 @@ import { ownGuidePath, readGuideLink } from './link';
 import { goToSlide, restartGuide, startGuide } from './player';
 import { isInTalk, NO_GUIDE, useGuide, type GuideState } from '../../state/guide';
 import { updateEntry } from '../../state/history-entry';
+import { fieldsOf } from '../../state/storage/storage';
 import { noteGuideInputs } from './move-run';
 import { applyWork } from './add-work';
 import { resumeAutosave, resumePosition, startAutosave } from './autosave';
@@ -83,6 +84,12 @@ export async function openOwnGuide(own: OwnGuide, name: string, mode: OpenMode =
     openInOtherLab(own, name);
     return;
   }
+  await beginOwnGuide(own, name, mode);
+}
+
+async function beginOwnGuide(own: OwnGuide, name: string, mode: OpenMode): Promise<void> {
+  const { home } = useShare.getState();
+  if (home?.id !== own.lab) return;
   const load = async () => ({ lab: await labAtRevision(own, home.lab), path: await ownGuidePath(own) });
   const loaded = await loadOrNotify(
     'The scenario of this guide',
@@ -124,6 +131,12 @@ export async function openGuidePath(path: string): Promise<void> {
   const [, kind, code = '', segment, encodedResult = ''] = path.slice(lab.length + 1).split('/');
   const before = useGuide.getState().guide;
   const savesProgress = segment !== RESULT_SEGMENT;
+  const { guideFile } = fieldsOf(history.state);
+  if (typeof guideFile === 'string') {
+    const read = checkGuide(JSON.parse(guideFile));
+    if (read.ok && !before) await beginOwnGuide(read.value, 'The guide', 'goOn');
+    return;
+  }
   if (kind === 'guide') await showGuide(/^[a-z]*/i.exec(code)?.[0] ?? '', savesProgress ? 'goOn' : 'look');
   else {
     const read = await readGuideLink(lab, code);
@@ -227,6 +240,8 @@ useGuide.subscribe(({ guide }, before) => {
   const lab = useShare.getState().home?.id ?? '';
   const { hash } = location;
   if (guide === before.guide) return;
+  const ofFile = guide && ownPaths.get(guide) === null ? ownGuides.get(guide) : undefined;
+  updateEntry({ guideFile: ofFile && JSON.stringify(writeGuide(ofFile)) });
   const changed = guide ?? before.guide;
   // The plain URL of an outage already implies its guide.
   if (changed && isOutage(changed) && hash === `#/${lab}`) return;

@@ -9,7 +9,7 @@ import { Dialog } from '../../../ui/dialog';
 import { NumberInput } from '../../../ui/number-input';
 import { kinds } from '../../state/kinds';
 import styles from './guesses.module.css';
-import { openSystem } from '../../state/own-system';
+import { createSystem } from '../../state/own-system';
 
 interface Props {
   text: string;
@@ -42,7 +42,7 @@ export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
           event.preventDefault();
           if (errorMessage !== null) return;
           onDrawn();
-          openSystem(imported.scenario, { isEditing: true });
+          createSystem(imported.scenario);
         }}
       >
         <p>You can change each row. Doubtful rows come first, and have a question mark.</p>

@@ -8,7 +8,7 @@ import { saveBlob } from '../../../ui/save-file';
 import { notify } from '../../state/run/store';
 import { afterRunCloses } from '../../state/run/after-run';
 import { Guesses } from './guesses';
-import { openSystem } from '../../state/own-system';
+import { createSystem } from '../../state/own-system';
 import { fileStem } from '../../../scenario/formats/file-names';
 import { OWN_LAB } from '../../../scenario/system/types';
 
@@ -33,7 +33,7 @@ export function openMermaid(text: string): string | null {
     closeGuesses = close;
     root.render(<Guesses text={text} guessed={read.value} onBack={close} onDrawn={close} />);
   } else {
-    openSystem(scenario, { isEditing: true });
+    createSystem(scenario);
     afterRunCloses(() =>
       notify(['Each box names its component. Guessed numbers are marked.', ...notes].join(' ')),
     );

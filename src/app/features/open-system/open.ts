@@ -9,7 +9,7 @@ import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { controller } from '../../state/run/controller';
 import { currentKnobs, useLab } from '../../state/run/store';
 import { labTitle } from '../share/title';
-import { openSystem } from '../../state/own-system';
+import { createSystem, openSystem } from '../../state/own-system';
 
 export function copyTitle(title: string): string {
   return `Copy of ${title}`.slice(0, LIMITS.titleLength);
@@ -20,7 +20,7 @@ export async function editCopy(): Promise<void> {
   const state = useLab.getState();
   const scenario = await controller.request('scenario', { knobs: currentKnobs(state) });
   const title = copyTitle(labTitle(state.labId));
-  if (scenario) openSystem({ ...scenario, title, copyOf: state.labId }, { isEditing: true });
+  if (scenario) createSystem({ ...scenario, title, copyOf: state.labId });
 }
 
 /** Sets `copyOf` if the scenario has all the nodes of the lab in which it was opened. */
@@ -35,5 +35,5 @@ export async function openOwnMoment(moment: Moment, name: string, isLinked = fal
   const scenario = await withCopyOf(moment.scenario, moment.lab);
   const incoming = { moment: { ...moment, lab: OWN_LAB, scenario }, name };
   const withJoinedNodes = afterJoins(scenario, currentBranch(moment.log).inputs);
-  openSystem(withJoinedNodes, { from: { scenario, brought: incoming }, isLinked });
+  openSystem(withJoinedNodes, { from: { scenario, brought: incoming, back: moment.back }, isLinked });
 }

@@ -47,7 +47,7 @@ export function applyFix(subject: ReportSubject, fix: Fix): void {
   if (visit.back && visit.challenge) {
     closeDialogsWithoutResuming();
     visit.challenge.take(withSlo(scenario, undefined));
-    navigate(visit.back.path);
+    navigate(visit.back);
     afterRunCloses(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', undefined, NOTICE_TOPIC));
     return;
   }

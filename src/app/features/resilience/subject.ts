@@ -62,7 +62,7 @@ export async function currentReportSubject(): Promise<ReportSubject> {
   const unused = isOwn ? [] : unrelatedNodes(state, useShownCards.getState().cards);
   const plan = { scenario, invariants, knobs, seed: scenario.seed, inputs: [], unused };
   const lab = isOwn ? null : { id: state.labId, path: location.hash.slice(1) };
-  return withCurrentSlo({ id: (lab ?? visit.back)?.path ?? system.id, plan, isDrawing: !spec, visit, lab });
+  return withCurrentSlo({ id: lab?.path ?? visit.back ?? system.id, plan, isDrawing: !spec, visit, lab });
 }
 
 /**

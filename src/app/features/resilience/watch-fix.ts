@@ -34,5 +34,5 @@ export function watchFix(subject: ReportSubject, { failures }: Report, fix: Fix)
   const from = { ...visit, ...sampleStart({ ...run, wrongAtUs: unfixedRun.wrongAtUs }), scenario, onOpen };
   closeDialogsWithoutResuming();
   if (!lab) runSystem(from);
-  else openSystem(plan.scenario, { from: { ...from, back: { title: 'Back to the lab', path: lab.path } } });
+  else openSystem(plan.scenario, { from: { ...from, back: lab.path } });
 }

@@ -5,9 +5,10 @@ import { checkMoment } from '../../../scenario/formats/links/moment';
 import { labRevision } from '../../../scenario/formats/revision';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { withholdCauseIn } from '../../state/cause';
-import { openSavedRuns } from '../../state/dialogs';
+import { openSavedRuns, selectSlide, useDialogs } from '../../state/dialogs';
 import { useGuide } from '../../state/guide';
 import { enterLesson, restoreSeenSteps, useLesson } from '../../state/lesson/store';
+import { loadAndRun } from '../../state/loading/on-demand';
 import { openBaseline, unpinBaseline } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { restoreContext } from '../../state/run/experiments';
@@ -45,6 +46,8 @@ const entryRunSchema = v.nullable(
     aside: v.nullable(momentSchema),
     baseline: v.nullable(v.object({ moment: momentSchema, shared: v.boolean() })),
     comparedBranch: v.nullable(v.string()),
+    /** The selected slide of the user's talk. `isOpened`: the run is that of a slide, and has its look. */
+    slide: v.optional(v.object({ id: v.string(), isOpened: v.boolean() })),
   }),
 );
 
@@ -110,11 +113,22 @@ function reportLoss(): void {
   });
 }
 
+function restoreSlideLook(id: string): Promise<void> {
+  return loadAndRun(
+    'The code for talks',
+    () => import('../talk/open-slide'),
+    (code) => code.restoreLook(id),
+    'The slide could not be restored.',
+  );
+}
+
 /** Restores what a moment does not hold: progress, the experiment and comparisons. */
 async function restoreSurroundings(run: EntryRun): Promise<void> {
   const { home } = useShare.getState();
   const point = controller.resumePoint();
   if (!home || !point) return;
+  if (run.slide && useDialogs.getState().slideId === '') selectSlide(run.slide.id);
+  if (run.slide?.isOpened) void restoreSlideLook(run.slide.id);
   setAdaptiveSpeed(run.adaptive);
   restoreSeenSteps(run.seenSteps);
   withholdCauseIn(run.isCauseOpen ? home.id : null);

@@ -5,6 +5,7 @@ import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { rangeForLink } from '../../charts/live/link-zoom';
 import { pathOf } from '../../state/address';
 import { useCause } from '../../state/cause';
+import { useDialogs } from '../../state/dialogs';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { updateEntry } from '../../state/history-entry';
 import { useLesson } from '../../state/lesson/store';
@@ -118,6 +119,7 @@ function captureRun(hasGuideAddress: boolean): StoredEntryRun {
       shared: baseline.shared,
     },
     comparedBranch: overlay?.branch ?? null,
+    slide: { id: useDialogs.getState().slideId, isOpened: guide.openedSlide !== null },
   };
 }
 

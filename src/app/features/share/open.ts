@@ -41,6 +41,7 @@ import { startOfMoment, type MomentStart } from '../../state/run/start';
 import { setParentSystem, useShare } from '../../state/share';
 import { showPanel } from '../../state/sheet';
 import { showCodeOnStage } from '../../state/stage';
+import { fieldsOf } from '../../state/storage/storage';
 import { openStoredViews } from './stored-views';
 import { isKnownLab, labTitle } from './title';
 import { describeMoment } from './words';
@@ -77,6 +78,7 @@ export interface LabToOpen {
   brought?: IncomingMoment;
   /** See `useShare`. */
   loadDesign?: () => Promise<Lab>;
+  back?: string;
   onOpen?: () => void;
 }
 
@@ -106,6 +108,7 @@ export async function enterLab(
   useShare.setState({
     home,
     loadDesign: ownSystem.loadDesign,
+    back: ownSystem.back,
     awaitsGuide,
     offer: null,
     arrival: null,
@@ -160,8 +163,12 @@ function currentPath(lab: string): string {
   return lab.startsWith(OUTAGE_LAB) && path.replace(/\/$/, '') === `/${lab}` ? `/${lab}/guide/tour` : path;
 }
 
+/** A guide that is too large for an address is in the history entry. */
 export function urlNamesGuide(lab: string): boolean {
-  return ['guide', 'g'].some((part) => currentPath(lab).startsWith(`/${lab}/${part}/`));
+  return (
+    typeof fieldsOf(history.state).guideFile === 'string' ||
+    ['guide', 'g'].some((part) => currentPath(lab).startsWith(`/${lab}/${part}/`))
+  );
 }
 
 function showCode(): void {

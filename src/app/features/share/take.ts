@@ -19,7 +19,7 @@ import { isRegularLab } from './title';
 
 /** The moment for a position of a run; null before a lab is open. */
 export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: string | null): Moment | null {
-  const { home } = useShare.getState();
+  const { home, back } = useShare.getState();
   if (!home) return null;
   const { scenario, knobs, seed, log, variant, numbers } = spec;
   const { title, slo } = lab.scenario;
@@ -46,6 +46,7 @@ export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: stri
     hash,
     ...(variant !== undefined && { variant }),
     ...(numbers && { numbers }),
+    ...(home.id === OWN_LAB && back !== undefined && { back }),
     ...(lessonStep !== null && { beat: lessonStep }),
     ...(pressUs !== null && { pressUs }),
   };
@@ -71,6 +72,8 @@ export async function captureMoment(retry: () => void): Promise<Checked<Moment> 
   if (!moment) return null;
   const written = writeMoment({
     ...moment,
+    // The address of a challenge can hold its reference solution, or a student's name.
+    back: undefined,
     why: replayedRequest ?? undefined,
     followed: replay?.result && replay.request?.number,
     step,

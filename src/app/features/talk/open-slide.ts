@@ -22,6 +22,7 @@ import { notify, useLab } from '../../state/run/store';
 import { showSlidePanel } from '../../state/sheet';
 import { goToMoment } from '../share/open';
 import { loadSlideLabs } from './slide-labs';
+import { allTalks } from './store';
 
 /** Null when this version has no such lab. A slide that was written by hand takes what it leaves out from its lab. */
 export async function momentOfSlide(slide: RunSlide): Promise<Moment | null> {
@@ -60,8 +61,6 @@ function showLook(slide: RunSlide): void {
   withholdCauseIn(slide.withholdsCause ? slide.lab : null);
   showOpenedCards(slide.lab, slide.opened);
   if (slide.panel) showSlidePanel(slide.panel);
-  if (showsCompare(slide)) showInCompare({ curve: slide.curve });
-  else leaveCompare();
 }
 
 async function load(slide: RunSlide): Promise<{ moment: Moment | null; fitted: RunSlide }> {
@@ -72,6 +71,17 @@ async function load(slide: RunSlide): Promise<{ moment: Moment | null; fitted: R
   ]);
   const fitted = guide.stops[0]?.slide;
   return { moment, fitted: isRunSlide(fitted) ? fitted : slide };
+}
+
+/** After a reload, gives the run of a slide its look again. */
+export async function restoreLook(id: string): Promise<void> {
+  const { labId, spec } = useLab.getState();
+  const slide = allTalks()
+    .flatMap(({ slides }) => slides)
+    .find((kept) => kept.id === id)?.slide;
+  if (!isRunSlide(slide) || slide.lab !== labId) return;
+  const { fitted } = await load(slide);
+  if (useLab.getState().spec === spec) showLook(fitted);
 }
 
 export function openSlide(slide: RunSlide, number: number): void {
@@ -85,6 +95,8 @@ export function openSlide(slide: RunSlide, number: number): void {
       else
         await goToMoment(moment, `Slide ${number}`, () => {
           showLook(fitted);
+          if (showsCompare(fitted)) showInCompare({ curve: fitted.curve });
+          else leaveCompare();
         });
     },
     `Slide ${number} could not be opened.`,

@@ -1,9 +1,10 @@
 /** The slides of a talk, to edit in place, reorder, open, replace and delete. */
 import { ArrowDown, ArrowUp, Trash2 } from 'lucide-react';
-import { useRef, useState, type DragEvent } from 'react';
+import { useEffect, useRef, useState, type DragEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { isRunSlide, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { Button, IconButton } from '../../../ui/button';
+import { selectSlide, useDialogs } from '../../state/dialogs';
 import { captionedSlideHere } from './add';
 import { withOwnTexts } from './caption';
 import { openSlide } from './open-slide';
@@ -25,9 +26,13 @@ interface SlideListProps {
 
 export function SlideList({ talk, edits, isInLab }: SlideListProps) {
   const [drag, setDrag] = useState<{ from: number; to: number } | null>(null);
-  const [selectedId, setSelectedId] = useState(talk.slides.at(0)?.id);
+  const selectedId = useDialogs(({ slideId }) => slideId);
   const selected = talk.slides.find(({ id }) => id === selectedId) ?? talk.slides.at(0);
+  const [indexAtOpen] = useState(talk.slides.findIndex(({ id }) => id === selectedId));
   const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    list.current?.children.item(indexAtOpen)?.scrollIntoView({ block: 'nearest' });
+  }, [indexAtOpen]);
   /** A row that moves or goes loses the focus, so the same button at the row's new place gets it. */
   const editAndFocus = (edit: () => void, index: number, button: string): void => {
     flushSync(edit);
@@ -68,7 +73,7 @@ export function SlideList({ talk, edits, isInLab }: SlideListProps) {
             summary={isRunSlide(slide) ? slide.caption : slide.title}
             isSelected={kept === selected}
             select={() => {
-              setSelectedId(id);
+              selectSlide(id);
             }}
             tools={<OrderButtons {...{ talk, edits, kept, index, editAndFocus }} />}
             handle={{
@@ -173,6 +178,7 @@ function MomentButtons({
         <Button
           size="small"
           onClick={() => {
+            selectSlide(id);
             openSlide(slide, index + 1);
           }}
         >

@@ -3,7 +3,6 @@ import { ChevronLeft } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { designOf } from '../../../challenges/shared/design';
-import { markOf } from '../../../challenges/shared/result';
 import { SEEDS, type TrialRun } from '../../../challenges/shared/types';
 import { costOf } from '../../../builder/cost';
 import { US_PER_S } from '../../../kernel/shared/time';
@@ -13,9 +12,8 @@ import { Button } from '../../../ui/button';
 import { requestPersistence } from '../../state/storage/persistence';
 import { Builder } from '../builder/builder';
 import { clearInteraction } from '../builder/context';
-import { recordExternalEdit } from '../../state/undo';
 import { kinds } from '../../state/kinds';
-import { openSystem, type RunOptions } from '../../state/own-system';
+import { openSystem } from '../../state/own-system';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import type { ChallengeRoute } from './address';
@@ -28,6 +26,7 @@ import { watchChallengeProgress, saveChallengeProgress, saveDesign, loadChalleng
 import { ChallengeList } from './list';
 import { outcomeOf, withNonBreakingUnits } from './outcome';
 import { MainButton, Panel } from './panel';
+import { designIdOf } from './run-challenge';
 import { Cost } from './targets';
 
 /** A challenge in the builder. */
@@ -48,14 +47,12 @@ function openDesignRun(
   design: Scenario,
   run: TrialRun | null | undefined,
   atSec: number,
-  path: string,
-  challenge: RunOptions['challenge'],
+  back: string,
 ): void {
   const inputs = run?.inputs
     .map((text, i) => parseInput(text, `i${i + 1}`))
     .flatMap((read) => (read.ok ? read.value : []));
-  const back = { title: 'Back to the challenge', path };
-  openSystem(design, { from: { seed: run?.seed, inputs, atUs: atSec * US_PER_S, back, challenge } });
+  openSystem(design, { from: { seed: run?.seed, inputs, atUs: atSec * US_PER_S, back } });
 }
 
 function ViewedDesignBanner({
@@ -91,7 +88,7 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
   );
   /** The design for which the full check was requested. Any other design is checked with one seed. */
   const [checkedDesign, setCheckedDesign] = useState<Scenario | null>(guest && design);
-  const id = `challenge ${guest ? path : markOf(challenge)}`;
+  const id = guest ? `challenge ${path}` : designIdOf(challenge);
   const isWhole = checkedDesign === design;
   const judging = useVerdict(challenge, design, isWhole ? SEEDS : 1);
   const { verdict } = judging;
@@ -126,17 +123,7 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
     setCheckedDesign(next);
   };
   const watch = (run: TrialRun | null | undefined, atSec: number): void => {
-    const acceptFix = (fixed: Scenario): void => {
-      recordExternalEdit(id, design, fixed);
-      change(fixed);
-    };
-    // A submitted or reference design is not saved, so it accepts no fixes.
-    const isHinted = !guest && loadChallengeProgress(challenge).hints >= challenge.hints.length;
-    openDesignRun(verdict?.scenario ?? design, run, atSec, path, {
-      limits: challenge,
-      isHinted,
-      take: acceptFix,
-    });
+    openDesignRun(verdict?.scenario ?? design, run, atSec, path);
   };
   const stop = (): void => {
     setCheckedDesign(null);

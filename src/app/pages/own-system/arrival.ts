@@ -10,7 +10,7 @@ import { readEntryRun } from '../../features/share/entry-run';
 import { updateEntry } from '../../state/history-entry';
 import { randomId } from '../../state/storage/drafts';
 import { fieldsOf } from '../../state/storage/storage';
-import { loadSystem } from '../../state/storage/systems';
+import { loadSystem, parseStoredScenario, type OwnSystem } from '../../state/storage/systems';
 import { openSavedSystem, openNewest, openSystem, useOwnSystem } from '../../state/own-system';
 
 /**
@@ -46,36 +46,52 @@ export async function openSystemFromUrl(): Promise<string | null> {
 function openSystemOfEntryRun(): boolean {
   const running = readEntryRun(OWN_LAB).run?.moment.scenario;
   if (!running) return false;
-  const saved = loadSystem(String(fieldsOf(history.state).system));
-  const system = saved ?? { id: randomId(), scenario: running };
+  const { system: recorded, back } = readEntry();
+  const system = recorded ?? { id: randomId(), scenario: running };
   // Cards that were moved during the run have their positions in the saved system.
   const positions = new Map(system.scenario.nodes.map(({ id, at }) => [id, at]));
   const nodes = running.nodes.map((node) => ({ ...node, at: positions.get(node.id) ?? node.at }));
-  openSavedSystem(system, { isEditing: false, isLinked: true, from: { scenario: { ...running, nodes } } });
+  openSavedSystem(system, {
+    isEditing: false,
+    isLinked: true,
+    from: { scenario: { ...running, nodes }, back },
+  });
   return true;
 }
 
 /** Unless a system was just opened, opens the one that the browser's history entry names, or else the newest. */
 export function openUnlessOpen(): void {
   if (useOwnSystem.getState().opened > openedCountAtLeave) return;
-  const { system, isEditing } = { ...(history.state as Partial<Record<string, unknown>> | null) };
-  const savedSystem = typeof system === 'string' ? loadSystem(system) : null;
+  const { system, isEditing, back } = readEntry();
   const openOptions = {
-    isEditing: isEditing !== false && displayModeOf(location.hash).length === 0,
+    isEditing: isEditing && displayModeOf(location.hash).length === 0,
     isLinked: true,
   };
-  if (savedSystem) openSavedSystem(savedSystem, openOptions);
+  if (system) openSavedSystem(system, { ...openOptions, from: { back } });
   else openNewest(openOptions);
 }
 
+/** What `recordInHistory` has written. */
+function readEntry(): { system: OwnSystem | null; isEditing: boolean; back: string | undefined } {
+  const { system: id, unsaved, isEditing, back } = fieldsOf(history.state);
+  const scenario = typeof unsaved === 'string' ? parseStoredScenario(JSON.parse(unsaved)) : null;
+  return {
+    system: typeof id === 'string' ? (loadSystem(id) ?? (scenario && { id, scenario })) : null,
+    isEditing: isEditing !== false,
+    back: typeof back === 'string' ? back : undefined,
+  };
+}
+
 /**
- * Records the open system in the browser's history entry, so that a reload and *Back* return to it.
+ * Records the open system in the browser's history entry, so that a reload and *Back* return to it. One that is not
+ * saved is recorded whole.
  * @returns a function that unsubscribes
  */
 export function recordInHistory(): () => void {
   const record = (): void => {
-    const { system, isEditing } = useOwnSystem.getState();
-    updateEntry({ system: system.id, isEditing });
+    const { system, isEditing, from } = useOwnSystem.getState();
+    const unsaved = system.stamp === undefined ? JSON.stringify(system.scenario) : undefined;
+    updateEntry({ system: system.id, isEditing, unsaved, back: from.back });
   };
   record();
   const unsubscribe = useOwnSystem.subscribe(record);

@@ -3,6 +3,7 @@ import { ArrowLeft, Pencil } from 'lucide-react';
 import { navigate } from 'wouter/use-hash-location';
 import { withoutGuess } from '../../../scenario/system/guessed';
 import { Button } from '../../../ui/button';
+import { isChallengePath } from '../../state/address';
 import { ReportButton } from '../../features/resilience/report-button';
 import { currentKnobs, notify, splitTarget, useLab } from '../../state/run/store';
 import { afterRunCloses } from '../../state/run/after-run';
@@ -49,10 +50,10 @@ export function RunTools() {
       {back ? (
         <Button
           onClick={() => {
-            navigate(back.path);
+            navigate(back);
           }}
         >
-          <ArrowLeft size={16} aria-hidden="true" /> {back.title}
+          <ArrowLeft size={16} aria-hidden="true" /> Back to the {isChallengePath(back) ? 'challenge' : 'lab'}
         </Button>
       ) : (
         <Button aria-label="Edit" title="Edit the system" onClick={returnToBuilder}>

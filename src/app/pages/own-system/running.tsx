@@ -11,10 +11,10 @@ import { defaultStartOf } from '../../state/run/run-position';
 import { forgetLabId } from '../../state/run/store';
 import { dismissSearchResult } from '../../state/run/find-failure';
 import { LabPage } from '../running';
-import { displayModeOf } from '../../state/address';
+import { displayModeOf, isChallengePath } from '../../state/address';
 import type { LabToOpen } from '../../features/share/open';
 import { RunTools } from './run-tools';
-import { changeScenario, useOwnSystem } from '../../state/own-system';
+import { rearrange, setRunChallenge, useOwnSystem } from '../../state/own-system';
 import { TitleMenu } from './title-menu';
 
 /** A file runs in the arrangement that the builder shows for it. */
@@ -28,14 +28,18 @@ async function withDrawing(lab: Lab): Promise<Lab> {
 
 async function load(): Promise<LabToOpen> {
   const { system, from } = useOwnSystem.getState();
-  const { scenario = system.scenario, seed = scenario.seed, knobs = {}, inputs, atUs, playing } = from;
+  const { scenario = system.scenario, seed = scenario.seed, knobs = {}, inputs, atUs, playing, back } = from;
+  if (back && isChallengePath(back)) {
+    const challenge = await (await import('../challenges/run-challenge')).challengeOfRun(back);
+    if (useOwnSystem.getState().from === from) setRunChallenge(challenge);
+  }
   const lab = await withDrawing(await labForOwnSystem(scenario));
   const defaults = defaultStartOf(lab, knobs);
   const log = createLog(inputs);
   const at =
     atUs === undefined ? defaults.at : { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
   const start = { spec: { ...defaults.spec, seed, log }, at, playing: playing ?? true };
-  return { lab, start, brought: from.brought, onOpen: from.onOpen, loadDesign };
+  return { lab, start, brought: from.brought, onOpen: from.onOpen, loadDesign, back };
 }
 
 async function loadDesign(): Promise<Lab> {
@@ -51,7 +55,7 @@ function syncCardPositions(): () => void {
       const position = positions[node.id];
       return position ? { ...node, at: [position.x, position.y] as const } : node;
     });
-    changeScenario({ ...scenario, nodes });
+    rearrange({ ...scenario, nodes });
   });
 }
 

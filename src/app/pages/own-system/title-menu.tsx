@@ -22,8 +22,15 @@ import { afterRunCloses } from '../../state/run/after-run';
 import { copyTitle } from '../../features/open-system/open';
 import styles from './own.module.css';
 import { Rename } from './rename';
-import { loadSystem, savedSystems, unreadableSystems } from '../../state/storage/systems';
-import { deleteSystem, openSavedSystem, openSystem, useOwnSystem } from '../../state/own-system';
+import { loadSystem, savedSystems, uniqueTitle, unreadableSystems } from '../../state/storage/systems';
+import {
+  createSystem,
+  deleteSystem,
+  keepSystem,
+  openSavedSystem,
+  openSystem,
+  useOwnSystem,
+} from '../../state/own-system';
 import { notDeletedMessage } from '../../state/storage/storage';
 import { saveFlowchart } from '../../features/mermaid/with-mermaid';
 
@@ -73,34 +80,43 @@ const item = (title: string, run: () => void, disabled = false): MenuItem => ({
 });
 
 function currentSystemGroup(setDialog: (dialog: DialogId) => void): MenuGroup {
-  const { scenario, stamp } = useOwnSystem.getState().system;
+  const { system, from } = useOwnSystem.getState();
+  const { scenario, stamp } = system;
+  const isVisit = from.back !== undefined;
   const isEmpty = scenario.nodes.length === 0;
   const rename = (): void => {
     setDialog('name');
   };
   const copy = (): void => {
-    openSystem({ ...scenario, title: uniqueTitle(copyTitle(scenario.title)) }, { isEditing: true });
+    createSystem({ ...scenario, title: uniqueTitle(copyTitle(scenario.title)) });
   };
   const save = (): void => {
     saveAsFile(scenario);
   };
   const remove = (): void => {
     const run = deleteSystem();
-    if (!run) {
-      notify(notDeletedMessage(`“${scenario.title}”`), 'bad');
-      return;
-    }
+    const name = `“${scenario.title}”`;
+    if (run === 'refused') notify(notDeletedMessage(name), 'bad');
+    else if (run === 'changed')
+      afterRunCloses(() =>
+        notify(
+          `${name} was not deleted, because another tab has changed it. That version is open now.`,
+          'warn',
+        ),
+      );
     // A notice with this tone stays until it is dismissed, so the undo button does too.
-    afterRunCloses(() => notify(`Deleted “${scenario.title}”.`, 'bad', { title: 'Bring it back', run }));
+    else afterRunCloses(() => notify(`Deleted ${name}.`, 'bad', { title: 'Bring it back', run }));
   };
   return {
     title: '',
     items: [
-      item('Rename…', rename),
+      item('Rename…', rename, isVisit),
       item('Make a copy', copy, isEmpty),
       item('Save as a file', save, isEmpty),
       item('Save as Mermaid', () => void saveFlowchart(scenario), isEmpty),
-      item('Delete', remove, stamp === undefined),
+      stamp === undefined && !isEmpty && !isVisit
+        ? item('Add to your systems', keepSystem)
+        : item('Delete', remove, stamp === undefined),
     ],
   };
 }
@@ -121,14 +137,6 @@ function newSystemGroup(setDialog: (dialog: DialogId) => void): MenuGroup {
       item('Open a file…', pickScenarioFile),
     ],
   };
-}
-
-/** The title, with a number appended if a saved system already has it. */
-function uniqueTitle(baseTitle: string): string {
-  const takenTitles = new Set(savedSystems().map(({ scenario }) => scenario.title));
-  let title = baseTitle;
-  for (let n = 2; takenTitles.has(title); n++) title = `${baseTitle.slice(0, 110)} ${n}`;
-  return title;
 }
 
 function savedSystemsGroup(isPersistent: boolean): MenuGroup {

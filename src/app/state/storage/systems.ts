@@ -2,7 +2,7 @@
  * Stores user-built systems in `localStorage`. Each has its own key, so that tabs do not overwrite each other's work.
  */
 import * as v from 'valibot';
-import { checkScenario, sloForm } from '../../../scenario/formats/scenarios/schema';
+import { checkScenario, LIMITS, sloForm } from '../../../scenario/formats/scenarios/schema';
 import { shortenScenario } from '../../../scenario/formats/scenarios/shorten';
 import { emptyScenario, type Scenario } from '../../../scenario/system/types';
 import { randomId } from './drafts';
@@ -62,19 +62,35 @@ export function findSavedCopy(scenario: Scenario): OwnSystem | undefined {
   return savedSystems().find((one) => JSON.stringify(one.scenario) === text);
 }
 
-function isChangedElsewhere({ id, stamp }: OwnSystem): boolean {
+/** Whether another tab has saved the system since this one has read or saved it. */
+export function isChangedElsewhere({ id, stamp }: OwnSystem): boolean {
   return readText(KEY_PREFIX + id) !== null && loadFields(KEY_PREFIX + id, FORMAT).stamp !== stamp;
 }
 
-/** Saves a system. If another tab has changed it meanwhile, that version stays, and this one gets a new id. */
+/** The title, with a suffix if a saved system already has it. @param suffixOf gets a number, from 2 */
+export function uniqueTitle(wanted: string, suffixOf = (n: number): string => ` ${n}`): string {
+  const takenTitles = new Set(savedSystems().map(({ scenario }) => scenario.title));
+  let title = wanted;
+  for (let n = 2; takenTitles.has(title); n++)
+    title = wanted.slice(0, LIMITS.titleLength - suffixOf(n).length) + suffixOf(n);
+  return title;
+}
+
+const forkSuffix = (n: number): string => (n === 2 ? ' (other tab)' : ` (other tab ${n - 1})`);
+
+/**
+ * Saves a system. If another tab has changed it meanwhile, that version stays, and this one gets a new id. A system
+ * that is added to the saved ones gets a title that none of them has.
+ */
 export function saveSystem(system: OwnSystem): OwnSystem {
-  const saved = {
-    ...system,
-    id: isChangedElsewhere(system) ? randomId() : system.id,
-    stamp: randomId(),
-    savedAtMs: Date.now(),
-  };
-  saveFields(KEY_PREFIX + saved.id, FORMAT, { ...saved, scenario: shortenScenario(saved.scenario) });
+  const isFork = isChangedElsewhere(system);
+  const id = isFork ? randomId() : system.id;
+  const wanted = system.scenario.title;
+  const isAdded = readText(KEY_PREFIX + id) === null;
+  const title = isAdded ? uniqueTitle(wanted, isFork ? forkSuffix : undefined) : wanted;
+  const scenario = title === wanted ? system.scenario : { ...system.scenario, title };
+  const saved = { id, scenario, stamp: randomId(), savedAtMs: Date.now() };
+  saveFields(KEY_PREFIX + id, FORMAT, { ...saved, scenario: shortenScenario(scenario) });
   return saved;
 }
 

@@ -58,6 +58,7 @@ export function shortMoment(moment: Moment): string {
     l: rest.code,
     v: rest.variant,
     d: rest.numbers,
+    g: rest.back,
     o: rest.program ? [rest.program.language, rest.program.source] : scenario,
   });
 }

@@ -113,6 +113,8 @@ export interface Moment {
   variant?: string;
   /** The numbers that the user has typed in *Compare*, by id. */
   numbers?: Readonly<Record<string, number>>;
+  /** The address, after `#`, of the challenge or lab from which the run of a system was opened. */
+  back?: string;
 }
 
 const TARGET_LENGTH = LIMITS.nodes * (LIMITS.idLength + 3);
@@ -226,6 +228,7 @@ export const momentForm = v.strictObject({
       v.maxEntries(MOMENT_LIMITS.numbers, `must hold at most ${MOMENT_LIMITS.numbers} numbers`),
     ),
   ),
+  back: v.optional(v.pipe(v.string('must be a text'), v.startsWith('/', 'must begin with /'))),
 });
 
 /** The type of a moment in files. */

@@ -54,6 +54,7 @@ function expand(lab: string, version: number, from: ReadonlyMap<string, unknown>
     code: from.get('l'),
     variant: from.get('v'),
     numbers: from.get('d'),
+    back: from.get('g'),
   };
 }
 

@@ -50,7 +50,17 @@ export function writeMoment(moment: Moment): WrittenMoment {
 
 type Optional = Pick<
   Moment,
-  'beat' | 'pressUs' | 'chart' | 'why' | 'followed' | 'step' | 'code' | 'program' | 'variant' | 'numbers'
+  | 'beat'
+  | 'pressUs'
+  | 'chart'
+  | 'why'
+  | 'followed'
+  | 'step'
+  | 'code'
+  | 'program'
+  | 'variant'
+  | 'numbers'
+  | 'back'
 >;
 
 /** The optional fields that a moment has. */
@@ -65,6 +75,7 @@ export function optional({
   program,
   variant,
   numbers = {},
+  back,
 }: Optional): Optional {
   return {
     ...(lessonStep !== undefined && { beat: lessonStep }),
@@ -77,6 +88,7 @@ export function optional({
     ...(program && { program }),
     ...(variant !== undefined && { variant }),
     ...(Object.keys(numbers).length > 0 && { numbers }),
+    ...(back !== undefined && { back }),
   };
 }
 
