@@ -20,7 +20,7 @@ async function storeFile(file: File): Promise<boolean> {
   const bytes = file.size <= MAX_STORED_CHARS && (await file.arrayBuffer().catch(() => null));
   const read = bytes ? readText(new Uint8Array(bytes)) : null;
   if (!read?.ok) return false;
-  const added = { [fieldOf(file)]: read.value.text };
+  const added = { [fieldOf(file)]: read.value };
   if (Object.values({ ...loadTyped(FILES_FORM), ...added }).join('').length > MAX_STORED_CHARS) return false;
   saveTyped(FILES_FORM, added);
   return true;

@@ -9,7 +9,7 @@ import { kinds } from '../../state/kinds';
 export function describeSettings(lab: GuideLab, knobs: Knobs): string {
   const { nodes } = lab.scenario;
   const naming: Naming = {
-    nodes: nodes.map(({ id, group, kind }) => ({
+    nodes: nodes.map(({ id, group = id, kind }) => ({
       id,
       group,
       kind,
