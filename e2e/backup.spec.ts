@@ -24,6 +24,8 @@ test('saved work comes back in an empty browser, also into an open editor', asyn
   await page.addInitScript(REFUSING);
   await page.goto('/#/build');
   await button(page, 'Shop with payments').click();
+  await title(page).click();
+  await page.getByRole('menuitem', { name: 'Add to your systems' }).click();
   await page.goto('/#/code/echo');
   await editor(page).fill('// my own code');
   await page.goto('/#/challenges');

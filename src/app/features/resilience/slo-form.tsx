@@ -8,6 +8,7 @@ import { DEFAULT_RECOVERY_SEC, type Slo } from '../../../scenario/system/slo';
 import { Button } from '../../../ui/button';
 import { decimalSign } from '../../../ui/decimal-sign';
 import type { ReportSubject } from '../../state/resilience/report-run';
+import { clearTyped, saveTyped, useTyped } from '../../state/storage/typed';
 import styles from './report.module.css';
 import { isOwnSubject } from './subject';
 
@@ -61,14 +62,21 @@ function SloForm(props: Pick<Props, 'subject' | 'onSlo'> & { start: Slo; onClose
   const { subject, start, onSlo, onClose } = props;
   const problemId = useId();
   const show = (value: number): string => String(value).replace('.', decimalSign());
-  const [typed, setTyped] = useState<TypedSlo>({
+  // The id of a lab's report is an address, which may hold a whole run.
+  const form = `slo-${subject.lab?.id ?? subject.id.slice(0, 60)}`;
+  const typed: TypedSlo = {
     successPercent: show(start.successPercent),
     latencyMs: show(start.latencyMs),
     recoverySec: show(start.recoverySec ?? DEFAULT_RECOVERY_SEC),
-  });
+    ...useTyped(form),
+  };
   const [refusal, setRefusal] = useState<{ field: SloField; problem: string } | null>(null);
-  const finish = (slo: Slo | undefined): void => {
+  const close = (): void => {
+    clearTyped(form);
     onClose();
+  };
+  const finish = (slo: Slo | undefined): void => {
+    close();
     onSlo(slo);
   };
   const input = (field: SloField) => (
@@ -82,7 +90,7 @@ function SloForm(props: Pick<Props, 'subject' | 'onSlo'> & { start: Slo; onClose
       autoComplete="off"
       value={typed[field]}
       onChange={({ target }) => {
-        setTyped({ ...typed, [field]: target.value });
+        saveTyped(form, { [field]: target.value });
       }}
     />
   );
@@ -128,7 +136,7 @@ function SloForm(props: Pick<Props, 'subject' | 'onSlo'> & { start: Slo; onClose
           Remove
         </Button>
       )}
-      <Button size="small" onClick={onClose}>
+      <Button size="small" onClick={close}>
         Cancel
       </Button>
     </form>
