@@ -240,8 +240,9 @@ useGuide.subscribe(({ guide }, before) => {
   const lab = useShare.getState().home?.id ?? '';
   const { hash } = location;
   if (guide === before.guide) return;
-  const ofFile = guide && ownPaths.get(guide) === null ? ownGuides.get(guide) : undefined;
-  updateEntry({ guideFile: ofFile && JSON.stringify(writeGuide(ofFile)) });
+  const version = guide && versions.get(guide);
+  const guideFile = version?.origin === 'file' ? JSON.stringify(writeGuide(version.guide)) : undefined;
+  updateEntry({ guideFile });
   const changed = guide ?? before.guide;
   // The plain URL of an outage already implies its guide.
   if (changed && isOutage(changed) && hash === `#/${lab}`) return;
