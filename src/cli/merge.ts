@@ -44,8 +44,9 @@ export function mergeFiles(paths: readonly string[]): void {
   }
 }
 
-/** The reason why a line is not JSON, such as a missing end; null when it is JSON. */
+/** The reason why a line is not JSON, such as a missing end; null when it is JSON, or not meant as JSON. */
 function jsonProblem(text: string, { name }: Place): string | null {
+  if (!text.startsWith('{')) return null;
   const read = readJson(text);
   return read.ok ? null : `A line is not JSON: ${name} (${read.problem.replaceAll('line 1, ', '')}).`;
 }

@@ -144,6 +144,7 @@ describe('merge', async () => {
     const plain = fileOf('plain.jsonl', whole.out);
     const cut = fileOf('cut.jsonl', '{"a"');
     const old = fileOf('old.jsonl', Buffer.from('{"a":"ä"}', 'latin1'));
+    const remark = fileOf('remark.jsonl', '# from the cluster');
     const nowhere = join(folder, 'nowhere.jsonl');
     const cases: [string[], string][] = [
       [[shards[0], shards[2]], 'Of 18 runs 6 are missing, all from shard 2/3.'],
@@ -161,6 +162,7 @@ describe('merge', async () => {
         [old],
         `${old} was not merged: it is not text in UTF-8, or in UTF-16 with a byte order mark: save it as UTF-8 (a spreadsheet as “CSV UTF-8”), and unpack an archive first.`,
       ],
+      [[remark], `A line is not of a shard of a sweep: line 1 of ${remark}.`],
       [[nowhere], `The file ${nowhere} cannot be read.`],
       [[folder], `The file ${folder} cannot be read.`],
       [[fileOf('empty.jsonl', '')], 'There is no line in any of the files.'],

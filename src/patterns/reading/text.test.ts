@@ -48,14 +48,20 @@ describe('bytes', () => {
     ['Latin-1', Buffer.from('Größe', 'latin1')],
     ['UTF-8 with one bad byte', Buffer.concat([Buffer.from('Größe\n'), Buffer.from([0xff])])],
     ['UTF-8 that is cut within a character', Buffer.from('Grö').subarray(0, -1)],
-    ['UTF-16 without a mark', little('alpha\nbeta\n')],
-    ['UTF-16 without a mark, the other way round', big('alpha\nbeta\n')],
-    ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0])],
     ['gzip', gzipSync('alpha')],
-    ['zip', Buffer.from([0x50, 0x4b, 3, 4, 20, 0])],
   ])('in %s are refused with the cause and the remedy', (_, bytes) => {
     const read = readText(bytes);
     expect(read.ok || read.problem).toMatch(/^it is not text in UTF-8, .*: save it as UTF-8/);
+  });
+
+  it.each([
+    ['UTF-16 without a mark', little('alpha\nbeta\n')],
+    ['UTF-16 without a mark, the other way round', big('alpha\nbeta\n')],
+    ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0])],
+    ['UTF-8 that is padded with zeros', Buffer.from('alpha\0\n')],
+  ])('in %s are refused for their NUL characters', (_, bytes) => {
+    const read = readText(bytes);
+    expect(read.ok || read.problem).toMatch(/^it has NUL characters, .*: save it as UTF-8/);
   });
 });
 

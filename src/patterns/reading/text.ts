@@ -16,6 +16,13 @@ const NOT_TEXT: Checked<never> = {
     'it is not text in UTF-8, or in UTF-16 with a byte order mark: save it as UTF-8 (a spreadsheet as “CSV UTF-8”), and unpack an archive first',
 };
 
+/** NUL is valid Unicode, so the decoder lets it pass. */
+const HAS_NUL: Checked<never> = {
+  ok: false,
+  problem:
+    'it has NUL characters, as binary files and UTF-16 without a byte order mark do: save it as UTF-8 without them',
+};
+
 /** The text of a file, or a problem that is part of a sentence. */
 export const readText: TextReader = (bytes, options) => createTextReader()(bytes, options);
 
@@ -26,8 +33,7 @@ export function createTextReader(): TextReader {
     decoder ??= new TextDecoder(encodingOf(bytes), { fatal: true });
     try {
       const text = decoder.decode(bytes, options);
-      // NUL is valid Unicode, but no text file has it.
-      return text.includes('\0') ? NOT_TEXT : { ok: true, value: text };
+      return text.includes('\0') ? HAS_NUL : { ok: true, value: text };
     } catch {
       return NOT_TEXT;
     }

@@ -107,7 +107,7 @@ describe('what cannot be opened is refused in one sentence that says what is wro
       'nodes.1.evil of the scenario is not a known field',
     ],
     [Buffer.from(text, 'latin1'), 'it is not text in UTF-8'],
-    [utf16(text), 'UTF-16 with a byte order mark: save it as UTF-8'],
+    [utf16(text), 'byte order mark'],
     [Buffer.from([0x1f, 0x8b, 8, 0]), 'unpack an archive first.'],
   ])('%#', (content, sentence) => {
     const problem = problemOf(content);
