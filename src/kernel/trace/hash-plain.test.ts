@@ -36,8 +36,9 @@ describe('the hash of plain data', () => {
       hashWord(hash, murmur3(text, 0x5f3759df));
       return traceHashHex(hash);
     };
-    // Texts with the same length and ending share one place in the cache.
-    for (const text of ['s1', 'x1', 's1', '', 'aé', 'bé', 'aé']) expect(hexOf(text)).toBe(wordAlone(text));
+    // Texts with the same length, start, middle and end share one place in the cache.
+    for (const text of ['s-a1', 'sxa1', 's-a1', '', 'aébc', 'aèbc', 'aébc'])
+      expect(hexOf(text)).toBe(wordAlone(text));
     await fc.assert(fc.property(fc.string(), (text) => hexOf(text) === wordAlone(text)));
   });
 });

@@ -62,17 +62,26 @@ function hashFields(hash: TraceHash, record: Readonly<Record<string, Plain>>): v
   hash[1] = low;
 }
 
-const CACHE_SIZE = 256;
+const CACHE_BITS = 10;
+const CACHE_SIZE = 1 << CACHE_BITS;
 /**
  * A cache of recent strings and their hashes, because bodies repeat the same few node ids. It is not part of the world.
  */
 const cachedStrings = new Array<string>(CACHE_SIZE).fill('');
 const cachedHashes = new Int32Array(CACHE_SIZE).fill(murmur3('', STRING_SEED));
 
+/** A miss calls the platform's encoder, which is slow in browsers. So ids such as `cp1` and `ap1` must not share a slot. */
+function slotOf(text: string): number {
+  const { length } = text;
+  if (length === 0) return 0;
+  const letters =
+    (text.charCodeAt(0) << 6) + (text.charCodeAt(length >> 1) << 13) + (text.charCodeAt(length - 1) << 20);
+  return Math.imul(length + letters, 0x9e3779b1) >>> (32 - CACHE_BITS);
+}
+
 /** The 32-bit hash of a string. */
 function hashString(text: string): number {
-  const { length } = text;
-  const slot = length === 0 ? 0 : (text.charCodeAt(length - 1) + 31 * length) & (CACHE_SIZE - 1);
+  const slot = slotOf(text);
   if (cachedStrings[slot] !== text) {
     cachedStrings[slot] = text;
     cachedHashes[slot] = murmur3(text, STRING_SEED);
