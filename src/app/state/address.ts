@@ -3,7 +3,7 @@
  * into lines, or joined with other text. Pure.
  */
 import { unescapeLink } from '../../scenario/formats/links/unescape';
-import { COMPARE_PATH } from '../../scenario/lab/compare-path';
+import { COMPARE_PATH } from '../../scenario/lab/compare-pattern';
 
 /**
  * Invisible characters, and characters that Markdown and mail put into long words: a backslash, an equals sign at the

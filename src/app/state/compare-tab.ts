@@ -3,12 +3,8 @@ import { create } from 'zustand';
 import type { CellRun, Plan } from '../../compare/shared/comparison';
 import type { RunSpec } from '../../protocol/messages';
 import { currentBranch } from '../../run/shared/log';
-import {
-  COMPARE_PATH,
-  comparePath,
-  comparePlaceOf,
-  type ComparePlace,
-} from '../../scenario/lab/compare-path';
+import { comparePath, comparePlaceOf, type ComparePlace } from '../../scenario/lab/compare-path';
+import { COMPARE_PATH } from '../../scenario/lab/compare-pattern';
 import type { ChartedChoice } from '../../scenario/lab/variants';
 import { formatInput } from '../../scenario/text/words';
 import { displayModeOf, withDisplayMode } from './address';

@@ -7,7 +7,7 @@ import type { Checked } from '../../patterns/reading/checked';
 import { isChallenge, readFile } from '../../scenario/formats/file';
 import { checkGuide } from '../../scenario/formats/guides/guide-file';
 import { oneLine, readResult, workCode } from '../../scenario/formats/results/guide-result';
-import { unpack } from '../../scenario/formats/pack';
+import { unpack } from '../../scenario/formats/unpack';
 import { findLinks, type FoundLink, type Packed } from '../../scenario/formats/results/result-links';
 import { readText } from '../../patterns/reading/text';
 import { CODE_LAB, OUTAGE_LAB } from '../../scenario/system/types';

@@ -2,7 +2,8 @@
 import { deflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pack, unpack } from './pack';
+import { pack } from './pack';
+import { unpack } from './unpack';
 
 const packed = (bytes: Uint8Array): string => Buffer.from(deflateRawSync(bytes)).toString('base64url');
 

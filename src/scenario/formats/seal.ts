@@ -1,6 +1,7 @@
 /** JSON as a part of a link that shows damage. */
 import type { Checked } from '../../patterns/reading/checked';
-import { pack, unpack } from './pack';
+import { pack } from './pack';
+import { unpack } from './unpack';
 import type { Packed } from './results/result-links';
 import { digitsOf } from './revision';
 

@@ -1,4 +1,5 @@
 /** What *Compare* shows, as the path segments after a lab. */
+import { CURVE_OPTIONS } from './compare-pattern';
 
 /** A cell, by the ids of its column and its row. */
 export interface CellId {
@@ -30,12 +31,6 @@ export interface ComparePlace {
 
 /** Links, drafts and slides may name this view, which now opens *Compare*. */
 export const FORMER_SWEEP_VIEW = 'sweep';
-
-const CURVE_OPTIONS = ['over', 'figure', 'lines'] as const;
-const ID = String.raw`[\w-]+`;
-
-/** The source of a regular expression for these segments, without a group. */
-export const COMPARE_PATH = String.raw`compare(?:/systems|/cell/${ID}/${ID}|/figures/${ID}|/curve/${ID}(?:/(?:${CURVE_OPTIONS.join('|')})/${ID}(?:\.${ID})?)*)?`;
 
 export function comparePath({ cell, curve, figures, systems }: ComparePlace = {}): string[] {
   if (systems) return ['compare', 'systems'];

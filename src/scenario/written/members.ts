@@ -1,7 +1,8 @@
 /** Turns the entries of `nodes` into nodes. An entry with a count stands for the members of a group. */
 import * as v from 'valibot';
 import { ID_LENGTH, idText, paramValue, shorten } from '../formats/checking';
-import { expandNode, groupMistakes } from '../formats/scenarios/short-form';
+import { expandNode } from '../formats/scenarios/short-form';
+import { groupMistakes } from '../formats/scenarios/short-form-checks';
 import type { ScenarioNode } from '../system/types';
 import { fieldsIn, soundFields, writtenNode, type WrittenNode } from './form';
 import type { Mistake } from './mistakes';

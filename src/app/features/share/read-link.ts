@@ -2,7 +2,7 @@
 import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { END } from '../../../scenario/formats/links/moment-link';
-import { unpack } from '../../../scenario/formats/pack';
+import { unpack } from '../../../scenario/formats/unpack';
 import { readShortMoment } from '../../../scenario/formats/links/read-moment-link';
 
 /** Programs add or strip underscores at the end of a link, because Markdown uses them for emphasis. */

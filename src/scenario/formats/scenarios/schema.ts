@@ -19,7 +19,8 @@ import {
 import { migrate } from '../migrate';
 import { SCENARIO_STEPS } from '../migrations/scenario-steps';
 import { serviceTables } from './operations-schema';
-import { expandLinks, expandNode, groupMistakes, type ShortScenario } from './short-form';
+import { expandNode, type ShortScenario } from './short-form';
+import { expandLinks, groupMistakes } from './short-form-checks';
 import { MOST_NAMES_AT_END } from './shorten';
 import { SLO_RANGES } from '../../system/slo';
 import { SCENARIO_VERSION, type Scenario } from '../../system/types';
