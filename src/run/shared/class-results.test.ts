@@ -120,7 +120,7 @@ describe('the results of a class', () => {
     const lineEnds = fc.constantFrom('\n', '\r\n', '\r');
     const encodings = fc.constantFrom('utf8', 'utf16le');
     await fc.assert(
-      fc.asyncProperty(forms, lineEnds, encodings, async (chosen, lineEnd, encoding) => {
+      fc.property(forms, lineEnds, encodings, async (chosen, lineEnd, encoding) => {
         const names = chosen.map((_, i) => `Student ${i}`);
         const sent = await Promise.all(chosen.map(async (form, i) => FORMS[form](await linkOf(names[i]))));
         const text = [...sent, await linkOf('Bo')].join('\n').replace(/\r?\n/g, lineEnd);
