@@ -41,9 +41,9 @@ function textOf(value: number | null): string {
 export function NumberInput(props: NumberInputProps): ReactElement {
   const { value, onChange, onCommit, unit, min, max, isWhole, title, ...inputProps } = props;
   const ref = useRef<HTMLInputElement>(null);
-  const [lastDraft, setDraft] = useState<Draft | null>(null);
+  const [draft, setDraft] = useState<Draft | null>(null);
   // A refused text stays until the value changes in another way.
-  const draft = lastDraft?.problem && lastDraft.valueBefore !== value ? null : lastDraft;
+  if (draft?.problem && draft.valueBefore !== value) setDraft(null);
   const problem = draft?.problem ?? null;
   useEffect(() => {
     ref.current?.setCustomValidity(problem ?? '');
