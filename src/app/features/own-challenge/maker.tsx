@@ -29,6 +29,7 @@ import { classes } from '../../../ui/classes';
 import { Dialog } from '../../../ui/dialog';
 import { kinds } from '../../state/kinds';
 import { closeDialogs } from '../../state/dialogs';
+import { NumberInput } from '../../../ui/number-input';
 import { saveBlob } from '../../../ui/save-file';
 import { CopyButton } from '../guide/copy-button';
 import styles from '../guide/dialogs.module.css';
@@ -45,6 +46,7 @@ import { useChallengeForm } from './use-form';
 
 /** The number of runs from which the initial targets are derived, and which check that the challenge is not trivial. */
 const QUICK_CHECK_SEEDS = 4;
+const LIMIT_UNITS = { answered: '%', ms: 'ms', budget: '€' };
 
 async function captureCurrentRun(): Promise<Made | null> {
   const state = useLab.getState();
@@ -156,13 +158,12 @@ function Form({
   const numberField = (name: keyof typeof limits, label: string, own: string) => (
     <label>
       <span>{label}</span>
-      <input
-        type="number"
+      <NumberInput
         min={0}
-        step="any"
-        value={limits[name]}
-        onChange={({ target }) => {
-          change(name, target.value);
+        unit={LIMIT_UNITS[name]}
+        value={limits[name] === '' ? null : Number(limits[name])}
+        onChange={(limit) => {
+          change(name, String(limit ?? ''));
         }}
       />
       <small>
