@@ -45,11 +45,11 @@ export function useChallengeForm(initial: Challenge, { scenario }: Made) {
     limits: { answered, ms, budget },
     // The system may have lost a component since it was chosen.
     givenParts: useMemo(
-      () => given.split(' ').filter((name) => cardsOf(scenario).some((card) => card.name === name)),
+      () => given.split(/\s+/).filter((name) => cardsOf(scenario).some((card) => card.name === name)),
       [given, scenario],
     ),
     offeredIds: useMemo(
-      () => offered.split(' ').filter((id) => PALETTE.some((part) => part.id === id)),
+      () => offered.split(/\s+/).filter((id) => PALETTE.some((part) => part.id === id)),
       [offered],
     ),
     showsReference: reference === 'yes',

@@ -23,6 +23,7 @@ export async function loadPage() {
   return {
     ...(await import('../../../state/storage/systems')),
     ...(await import('../../../state/storage/drafts')),
+    ...(await import('../../../state/storage/typed')),
     ...(await import('../../../state/guide')),
     ...(await import('../../../state/run/store')),
     ...(await import('../../../pages/challenges/kept')),
@@ -118,6 +119,15 @@ function interviewAnswer(page: Page): Editor {
   };
 }
 
+function typedText(page: Page): Editor {
+  return {
+    edit: (word) => {
+      page.saveTyped('mermaid', { flowchart: `${page.loadTyped('mermaid').flowchart ?? ''} ${word}` });
+    },
+    versions: () => [{ name: null, work: page.loadTyped('mermaid') }],
+  };
+}
+
 function completedLab(page: Page): Editor {
   return {
     edit: (word) => {
@@ -157,6 +167,7 @@ export const EDITORS: Record<string, (page: Page) => Editor | Promise<Editor>> =
   guideDraft,
   talk,
   interviewAnswer,
+  typedText,
   completedLab,
   bookmarkedRun,
 };
