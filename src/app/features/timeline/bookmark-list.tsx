@@ -1,6 +1,6 @@
 /** The list of bookmarks in time order. The user can add one, seek to one, edit its note, or delete it. */
 import { Trash2 } from 'lucide-react';
-import { useId } from 'react';
+import { useEffect, useEffectEvent, useId } from 'react';
 import type { Bookmark } from '../../../protocol/messages';
 import { Button, IconButton } from '../../../ui/button';
 import { openGuideMaker } from '../../state/dialogs';
@@ -61,6 +61,17 @@ function BookmarkRow({ mark: bookmark }: { mark: Bookmark }) {
     if (typed.trim() !== bookmark.note) await renameBookmark(bookmark, typed.trim());
     setTyped(bookmark.note);
   };
+  // Closing the list removes the field without a `blur` event.
+  const commitUnlessDeleted = useEffectEvent(() => {
+    const bookmarks = useLab.getState().log?.bookmarks ?? [];
+    if (bookmarks.includes(bookmark)) void commitNote();
+  });
+  useEffect(
+    () => () => {
+      commitUnlessDeleted();
+    },
+    [],
+  );
   return (
     <li className={styles.row}>
       <Button
@@ -90,7 +101,7 @@ function BookmarkRow({ mark: bookmark }: { mark: Bookmark }) {
         }}
         onBlur={() => void commitNote()}
         onKeyDown={(event) => {
-          if (event.key === 'Enter' || event.key === 'Escape') event.currentTarget.blur();
+          if (event.key === 'Enter') event.currentTarget.blur();
         }}
       />
       <IconButton
