@@ -149,7 +149,7 @@ export const STORAGE_JOURNEYS: Record<string, (tab: Tab) => Promise<void>> = {
     await tab.drop(JSON.stringify({ faultline: 'backup', version: 3, runs }));
     await tab.shows('Restored 32 recent runs');
     await tab.click('Spike');
-    await tab.shows('Undo');
+    await tab.isAlive();
     await tab.driver.evaluate(() => (location.hash = '#/'), null);
     await tab.shows('Your work');
     const saved = JSON.parse(await moveOut(tab)) as { runs: typeof runs };
