@@ -83,7 +83,7 @@ export function SlideRow(props: SlideRowProps) {
             choose({ caption: target.value });
           }}
           onBlur={({ target }) => {
-            if (bookmark && target.value !== bookmark.note) renameBookmark(bookmark, target.value);
+            if (bookmark && target.value !== bookmark.note) void renameBookmark(bookmark, target.value);
           }}
         />
       </label>
