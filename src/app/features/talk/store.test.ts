@@ -155,7 +155,7 @@ describe('a backup', () => {
     const talks = tab.allTalks().map(({ title, slides }) => `${title}: ${slides.length}`);
     expect(talks.sort()).toEqual(['My talk (from a backup): 1', 'My talk: 2']);
     expect(await tab.restore(file.replace('"atSec": 5', '"atSec": -5'))).toMatch(
-      /entry “faultline.talk.*damaged/,
+      /^Skipped as damaged or unknown: the talk “My talk”/,
     );
   });
 });
