@@ -37,7 +37,7 @@ test('typed numbers run, are one with Settings, and go into Markdown, links, emb
   await enter(load, '35');
   await enter(errors, '5 s');
   await expect(table(page).getByRole('alert')).toHaveText(
-    'The error rate must be from 0.1 % to 100 %, not “5 s”.',
+    'The error rate must be from 0.1 % to 100 %, not “5 s”: “s” is no unit for it.',
   );
   await expect(errors).toHaveValue('20 %');
   await enter(errors, '1,8%');

@@ -19,7 +19,7 @@ describe('the tier of a test', () => {
   it.each([
     ['src/kernel/events/queue.test.ts', [], ['quick']],
     ['src/labs/golden.test.ts', [], ['quick']],
-    ['src/labs/golden.test.ts', ['slow'], ['slow']],
+    ['src/library/library.test.ts', ['slow'], ['slow']],
     ['src/cli/sweep.test.ts', [], ['full']],
     ['src/cli/links.test.ts', [], ['slow']],
     ['src/exercises/task-rules.test.ts', ['slow'], ['slow']],
