@@ -78,7 +78,7 @@ test('a scenario that cannot go on stops there and says why, and the lab can be 
     { id: 'shop', kind: 'service', at: [300, 0], params: { serviceTimeMs: 0 } },
   ];
   // Nothing takes any time.
-  const links = [{ between: ['visitors', 'shop'] }];
+  const links = [{ between: ['visitors', 'shop'], latencyMs: 0 }];
   await openFile(
     page,
     'shop.json',
