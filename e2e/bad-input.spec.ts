@@ -85,7 +85,7 @@ test('a scenario that cannot go on stops there and says why, and the lab can be 
     JSON.stringify({ version: 1, title: 'S', seed: 1, pace: 1, nodes, links }),
   );
   await expect(page.getByText(/^The run stopped at .*: Time stands still, .* latency\.$/)).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'This run cannot go on' })).toBeVisible();
   await page.goBack();
   await expect(page.locator('.react-flow__node[data-id="s1"]')).toBeVisible();
   await clock(page).toBe(1);

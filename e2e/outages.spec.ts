@@ -81,6 +81,7 @@ test('a student is on call, and the table of the class has the result @slow', as
   await expect(card).toContainText('5 of 5');
   await expect(page).toHaveURL(ADDRESS);
   await button(page, 'Your result').click();
+  await expect(page.getByRole('dialog')).toContainText('1 of 1 outage ended');
   await page.getByLabel('Your name').fill('Ann');
   await expect(button(page, 'Copy as text')).toBeEnabled();
   const result = await copied('Copy as text');

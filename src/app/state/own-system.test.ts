@@ -6,6 +6,7 @@ import {
   changeScenario,
   createSystem,
   deleteSystem,
+  importSystem,
   keepSystem,
   openSystem,
   rearrange,
@@ -36,6 +37,13 @@ beforeEach(() => {
 
 afterEach(() => {
   vi.unstubAllGlobals();
+});
+
+it('saves the system of a file, but not another one with its title', () => {
+  importSystem(shop(1), {});
+  importSystem(shop(2), {});
+  expect(savedSystems().map(({ scenario }) => scenario.nodes[0].params)).toEqual([{ workers: 1 }]);
+  expect(useOwnSystem.getState().system.scenario).toEqual(shop(2));
 });
 
 it('stores nothing while systems are only opened, or their cards moved in a run', async () => {

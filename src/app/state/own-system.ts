@@ -8,6 +8,7 @@ import { emptyScenario, OWN_LAB, type Scenario } from '../../scenario/system/typ
 import { requestPersistence } from './storage/persistence';
 import { controller } from './run/controller';
 import { notify, type ResumePoint } from './run/store';
+import { displayModeOf } from './address';
 import { randomId } from './storage/drafts';
 import {
   saveSystem,
@@ -16,6 +17,7 @@ import {
   loadSystem,
   savedSystems,
   removeSystem,
+  uniqueTitle,
   type OwnSystem,
 } from './storage/systems';
 
@@ -77,6 +79,15 @@ export const useOwnSystem = create<OwnSystemState>(() => ({
 export function openSystem(scenario: Scenario, options: OpenOptions = {}): void {
   const saved = scenario.nodes.length > 0 && !options.from?.back ? findSavedCopy(scenario) : undefined;
   openSavedSystem(saved ?? { id: randomId(), scenario }, { isEditing: false, ...options });
+}
+
+/** Saves and runs the system of a file. If its title is taken, it may be an older version: then its first edit saves it. */
+export function importSystem(scenario: Scenario, from: RunOptions): void {
+  const isNew = uniqueTitle(scenario.title) === scenario.title;
+  // What an embedded page shows is not the user's own work.
+  if (isNew && displayModeOf(location.hash)[0] !== 'embed')
+    openSavedSystem(saveSystem({ id: randomId(), scenario }), { isEditing: false, from });
+  else openSystem(scenario, { from });
 }
 
 /** Saves a scenario that the user has made by copying or importing, and opens it for editing. */

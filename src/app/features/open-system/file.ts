@@ -5,7 +5,7 @@ import { notify, useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { withFileReader } from './file-reader';
 import { openOwnMoment, withCopyOf } from './open';
-import { openSystem } from '../../state/own-system';
+import { importSystem } from '../../state/own-system';
 
 export async function openOwnFile(name: string, bytes: Uint8Array): Promise<void> {
   const read = await readInWorker(name, bytes);
@@ -20,7 +20,7 @@ export async function openOwnFile(name: string, bytes: Uint8Array): Promise<void
   const onOpen = (): void => {
     notify(`Opened ${name}: ${scenario.title}.`);
   };
-  openSystem(await withCopyOf(scenario, labId), { from: { onOpen } });
+  importSystem(await withCopyOf(scenario, labId), { onOpen });
 }
 
 export function readInWorker(name: string, bytes: Uint8Array): Promise<Checked<FileContent>> {
