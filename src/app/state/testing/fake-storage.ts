@@ -1,16 +1,9 @@
 import { vi } from 'vitest';
+import { fakeStorage } from '../../features/share/testing/database';
 
 /** Gives the page an empty `localStorage`. @returns what it holds */
 export function installStorage(): Map<string, string> {
   const stored = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
-    get length() {
-      return stored.size;
-    },
-    key: (index: number) => [...stored.keys()][index] ?? null,
-    getItem: (name: string) => stored.get(name) ?? null,
-    setItem: (name: string, text: string) => stored.set(name, text),
-    removeItem: (name: string) => stored.delete(name),
-  });
+  vi.stubGlobal('localStorage', fakeStorage(stored));
   return stored;
 }
