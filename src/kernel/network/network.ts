@@ -114,7 +114,7 @@ function applyRules(sim: Simulation, link: SimLink, message: Message, baseExtraU
   for (const rule of link.rules) {
     const effect = ruleEffect(sim, link, rule);
     if (effect === 'drop') {
-      sim.drop(message, rule.kind === 'cut' ? 'cut' : 'loss');
+      sim.drop(message, rule.kind === 'cut' ? 'cut' : 'loss', rule.clip);
       return;
     }
     if (effect === 'twice') copies++;
@@ -264,6 +264,7 @@ export function applyMessageAction(
   found: InFlight,
   action: MessageAction,
   byUs: number,
+  inputId: string,
 ): void {
   const { queue, nowUs } = sim.world;
   const { message, handle, arrivesAtUs } = found;
@@ -271,7 +272,7 @@ export function applyMessageAction(
   const effects: Record<MessageAction, () => void> = {
     drop: () => {
       cancelEvent(queue, handle);
-      sim.drop(message, 'input');
+      sim.drop(message, 'input', inputId);
     },
     delay: () => moveEvent(queue, handle, dueUs + byUs),
     deliver: () => moveEvent(queue, handle, nowUs),
