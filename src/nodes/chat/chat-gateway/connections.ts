@@ -27,7 +27,10 @@ export function connectionOf(
   if (connection) {
     connection.heardAtUs = ctx.nowUs;
     reportOnline(ctx, connection);
-  } else ctx.reply(asked, 'rejected');
+  } else {
+    ctx.giveReason(asked.request, 'notConnected', '{me} had no connection for the device');
+    ctx.reply(asked, 'rejected');
+  }
   return connection;
 }
 
@@ -71,8 +74,10 @@ export function connectDevice(
   state: GatewayState,
   asked: Asked<ChatMessages, 'connect'>,
 ): void {
-  if (admit(ctx, state, 1) === 0) ctx.reply(asked, 'rejected');
-  else enqueue(ctx, state, { clients: 1, asked });
+  if (admit(ctx, state, 1) === 0) {
+    ctx.giveReason(asked.request, 'backlogFull', 'the connection backlog of {me} was full');
+    ctx.reply(asked, 'rejected');
+  } else enqueue(ctx, state, { clients: 1, asked });
 }
 
 export function connectCrowd(

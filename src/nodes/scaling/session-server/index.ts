@@ -10,6 +10,7 @@ import {
   createStation,
   dequeue,
   enqueue,
+  giveFullReason,
   release,
   showLoad,
   waitingCount,
@@ -174,7 +175,10 @@ function acceptRequest(
   const worker = assign(station, job, ctx.nowUs);
   if (worker >= 0) serve(ctx, job, worker);
   else if (waitingCount(station) < ctx.params.queueCapacity) enqueue(station, job);
-  else ctx.reply(message, 'rejected');
+  else {
+    giveFullReason(ctx, station, message);
+    ctx.reply(message, 'rejected');
+  }
   showLoad(ctx, station);
 }
 

@@ -90,7 +90,10 @@ function takeVote(ctx: IntakeContext, state: IntakeState, ballot: Ballot): void 
     state.waiting.set(++durable.records, ballot);
     addRecord(writerOf(ctx, state), lane, recordOf(vote), durable.records, ctx.nowUs, ballot.request);
   } else if (early.length < MOST_EARLY) early.push(ballot);
-  else ctx.reply(ballot, 'rejected');
+  else {
+    ctx.giveReason(ballot.request, 'bufferFull', '{me} knew no partitions yet, and its buffer was full');
+    ctx.reply(ballot, 'rejected');
+  }
 }
 
 function onOutcome(ctx: IntakeContext, state: IntakeState, end: Ended<VoterMessages & LogMessages>): void {

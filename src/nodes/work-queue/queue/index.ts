@@ -99,6 +99,7 @@ function receive(ctx: QueueContext, state: QueueState, message: Message): void {
       'rejected',
       `{${ctx.id}} is full (${ctx.params.capacity}), and rejects the message.`,
     );
+    ctx.giveReason(message.request, 'queueFull', '{me} was full');
     ctx.reply(message, 'rejected');
     return;
   }
@@ -112,8 +113,11 @@ function receive(ctx: QueueContext, state: QueueState, message: Message): void {
 
 function endStoring(ctx: QueueContext, state: QueueState, work: Work): void {
   state.storing--;
-  if (standsBy(state)) ctx.reply(work.data as Message, 'failed');
-  else keep(ctx, state, work.data as Message);
+  const message = work.data as Message;
+  if (standsBy(state)) {
+    ctx.giveReason(message.request, 'notPrimary', '{me} was no longer the primary');
+    ctx.reply(message, 'failed');
+  } else keep(ctx, state, message);
 }
 
 function keep(ctx: QueueContext, state: QueueState, message: Message): void {
