@@ -73,7 +73,7 @@ function whyWaiting(context: WaitContext<PaxosNodeState, unknown>): Wait | null 
   return {
     reason: 'duellingProposers',
     of: 'requests',
-    says: 'proposers duel: a higher ballot starts before the last one has its votes',
+    says: 'proposers duelled, as a higher ballot started before the last one had its votes',
   };
 }
 

@@ -53,8 +53,13 @@ function writerOf(ctx: IntakeContext, { durable, finder, lanes, waiting }: Intak
     for (const [i, number] of numbers.entries()) {
       const ballot = waiting.get(number);
       waiting.delete(number);
-      if (status !== 'completed') {
-        if (ballot) ctx.reply(ballot, 'failed');
+      if (ballot && status !== 'completed') {
+        ctx.giveReason(
+          ballot.request,
+          'deliveryTimeout',
+          '{me} got no ack from the log within its delivery timeout',
+        );
+        ctx.reply(ballot, 'failed');
       } else if (ballot) {
         durable.accepted[voteOf(keys[i]).option]++;
         durable.newest.set(partition, number);

@@ -38,7 +38,7 @@ function whyWaiting(context: WaitContext<ZabNodeState, unknown>): Wait | null {
   return {
     reason: 'notSynced',
     of,
-    says: `{${me.id}} serves no client until a leader is elected and has synced it`,
+    says: `{${me.id}} served no client until an elected leader had synced it`,
   };
 }
 
