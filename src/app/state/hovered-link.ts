@@ -30,6 +30,7 @@ export function hoverHandlers(at: NarrationLink) {
 /** The *Why?* query for the failed requests to which a narration link refers. */
 export function lostRequestsQuery({
   asked: [fromUs, toUs],
+  request,
 }: Extract<NarrationLink, { asked: unknown }>): WhyQuery {
-  return { about: 'lost', fromUs, toUs };
+  return request === undefined ? { about: 'lost', fromUs, toUs } : { about: 'request', request };
 }

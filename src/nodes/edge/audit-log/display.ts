@@ -29,6 +29,6 @@ export const displayed = withDisplay(kind, {
   }),
   pictures: [matrix],
   narration: {
-    missed: 'gateways buffer their records until it is back',
+    missed: 'gateways had to buffer their records',
   },
 });

@@ -13,7 +13,7 @@ export const displayed = withDisplay(kind, {
     whyWaiting: whyBrokerWaits,
     replication,
     whileGone: withoutBroker,
-    spare: 'other brokers have replicas',
+    spare: 'other brokers had replicas',
   },
   inspect,
   pictures: [picture],

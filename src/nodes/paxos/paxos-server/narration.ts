@@ -80,7 +80,7 @@ function whyWaiting(context: WaitContext<PaxosNodeState, unknown>): Wait | null 
 export const narration: KindNarration<PaxosNodeState, PaxosContext['params']> = {
   whyWaiting,
   leads: { mode: 'leader', says: 'is the leader' },
-  spare: 'the other servers still make a quorum',
+  spare: 'the other servers still made a quorum',
   whileGone,
   replication: {
     groupParam: 'group',

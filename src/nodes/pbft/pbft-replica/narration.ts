@@ -101,7 +101,7 @@ function whyWaiting(context: WaitContext<ReplicaState, unknown>): Wait | null {
 export const narration: KindNarration<ReplicaState> = {
   whyWaiting,
   leads: { mode: 'primary', says: 'is the primary' },
-  spare: 'the other replicas still give enough signatures',
+  spare: 'the other replicas still gave enough signatures',
   whileGone,
   untilBack,
   replication: {

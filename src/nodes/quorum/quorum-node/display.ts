@@ -11,7 +11,7 @@ export const displayed = withDisplay(kind, {
   narration: {
     whyWaiting,
     replication,
-    spare: 'enough replicas are left',
+    spare: 'enough replicas were left',
     explains,
   },
   steps: {

@@ -60,7 +60,7 @@ export const displayed = withDisplay(kind, {
         : null,
     whyWaiting: ({ state, params }) => waitForCounting(state, params),
     whileGone: withoutTally,
-    spare: 'a tally without a partition has no votes to count',
+    spare: 'a tally without a partition had no votes to count',
     afterAction: () => ({
       says: 'its counts start at zero, and replaying the log restores every vote',
       tone: 'calm',

@@ -44,7 +44,7 @@ function whyWaiting(context: WaitContext<ZabNodeState, unknown>): Wait | null {
 
 export const narration: KindNarration<ZabNodeState, ZabContext['params']> = {
   whyWaiting,
-  spare: 'a majority of the servers is enough',
+  spare: 'a majority of the servers was enough',
   leads: { mode: 'leader', says: 'is the leader' },
   whileGone,
   replication: {

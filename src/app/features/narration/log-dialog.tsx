@@ -1,0 +1,16 @@
+/** The whole incident log, in a dialog. */
+import type { ReactNode } from 'react';
+import type { IncidentLog } from '../../../protocol/messages';
+import { Dialog } from '../../../ui/dialog';
+import { Blocks } from './incident-log';
+import styles from './incident-log.module.css';
+
+export function LogDialog({ log, onClose }: { log: IncidentLog; onClose: () => void }): ReactNode {
+  return (
+    <Dialog title="All actions" onClose={onClose} isWide isGrowing>
+      <div className={styles.whole}>
+        <Blocks blocks={log.blocks} unattributed={log.unattributed} onUse={onClose} />
+      </div>
+    </Dialog>
+  );
+}

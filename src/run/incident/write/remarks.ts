@@ -1,0 +1,240 @@
+/** The lines on an action itself: that it was rejected, its outcome, the load that it added, or why it did no harm. */
+import { isFaultName, isHealing, takesDown, type Input } from '../../../kernel/shared/input';
+import { US_PER_S } from '../../../kernel/shared/time';
+import type { SimNode } from '../../../kernel/world';
+import { displayOf, type KindNarration } from '../../../nodes/display/index';
+import { grouped } from '../../../nodes/wording/phrases';
+import { formatRate } from '../../../scenario/text/signal-format';
+import { describeHealing, rejectionReason } from '../../narration/action-words';
+import type { DrawnInput } from '../../narration/as-drawn';
+import { affectedNodes, mergeGroupFaults } from '../../narration/group-faults';
+import { clipsOf } from '../../shared/log';
+import {
+  capitalizeSentence,
+  exactForm,
+  node,
+  say,
+  withLinks,
+  type NarrationPart,
+} from '../../shared/narration-parts';
+import { countWords } from '../../shared/quantities';
+import type { UserAction } from '../actions';
+import type { IncidentLine, Tone } from '../log';
+import { countSince, findOutcome } from '../record/action-result';
+import type { Period } from '../record/recorder';
+import { isChartedFailure, ofType, type Finding, type Incident } from './findings';
+import { actionNoun, joinParts } from './wording';
+
+interface Subject {
+  incident: Incident;
+  action: UserAction;
+  /** The input that the title tells. */
+  input: DrawnInput;
+  /** Its own period and the later ones. */
+  periods: readonly Period[];
+  /** The failures in its period that stand elsewhere. */
+  otherFailures: readonly Finding[];
+  /** Some harm other than failed requests stands under it. */
+  hasHarm: boolean;
+}
+
+/** A spike counts as delivered when this share of its requests is sent. */
+const DELIVERED_SHARE = 0.5;
+/** Most actions take a few round trips. Only a longer wait is news. */
+const PENDING_AFTER_US = US_PER_S / 2;
+
+function remark(
+  key: string,
+  lead: NarrationPart[],
+  rest: NarrationPart[] = [],
+  tone: Tone = 'calm',
+): IncidentLine {
+  return { key, tone, lead: capitalizeSentence(exactForm(lead)), rest: exactForm(rest), interval: '' };
+}
+
+function wordsOf({ session }: Incident, { index }: SimNode): KindNarration {
+  return displayOf(session.model.nodes[index].kind).narration ?? {};
+}
+
+function outcomeLines({ incident, input, periods }: Subject): IncidentLine[] {
+  const { sim } = incident.recorder.actual;
+  const { playheadUs } = incident.session;
+  const [{ result }] = periods;
+  const current = findOutcome(sim, input, result, playheadUs);
+  const outcome = current === undefined && result.outcome?.status !== 'pending' ? result.outcome : current;
+  const lines: IncidentLine[] = [];
+  if (outcome?.status === 'failed')
+    lines.push(remark('outcome', say`It failed`, say`: ${withLinks(outcome.says)}`, 'warn'));
+  else if (outcome?.status === 'pending') {
+    const tone = playheadUs - input.atUs < PENDING_AFTER_US ? 'calm' : 'warn';
+    lines.push(remark('pending', say`It is pending`, say`: ${withLinks(outcome.says)}`, tone));
+  } else if (outcome)
+    lines.push(remark('outcome', withLinks(outcome.says), [], outcome.status === 'done' ? 'calm' : 'warn'));
+  const nodes = sim.world.nodes.filter(({ present }) => present);
+  const actor = nodes.find(({ id }) => id === input.target);
+  // A kind tells this from its present state, which a later action may have changed.
+  if (input.action !== 'do' || !actor || periods.length > 1) return lines;
+  const effect = wordsOf(incident, actor).afterAction?.({
+    action: String(input.args[0]),
+    actor,
+    nodes,
+    isAlone: !sim.world.clips.some(({ action }) => isFaultName(action)),
+    hasViolation: sim.world.invariants.some(({ brokenAtUs }) => brokenAtUs >= input.atUs),
+    count: (metric) => countSince(sim, result, metric),
+  });
+  return effect ? [...lines, remark('effect', withLinks(effect.says), [], effect.tone)] : lines;
+}
+
+/** Where the failures of the period stand, if they all stand under one action. */
+function whereCounted({ otherFailures }: Subject): NarrationPart[] {
+  const [{ owner }] = otherFailures;
+  const isShared = owner && otherFailures.every((finding) => finding.owner === owner);
+  return isShared ? say`due to ${actionNoun(owner)}` : say`for other reasons`;
+}
+
+function loadLine(subject: Subject, isHarmless: boolean): IncidentLine[] {
+  const { incident, input, periods, otherFailures } = subject;
+  const { load } = periods[0].result;
+  if (!load) return [];
+  const { before, during } = load;
+  const factor = Number(input.args[0]);
+  const rates = `from ${formatRate(before)} to ${formatRate(during)} req/s`;
+  if (during === 0 && factor > 0) {
+    const isDown = incident.session.sim.world.nodes.some(({ id, up }) => id === input.target && !up);
+    return [
+      remark(
+        'load',
+        say`No load was added`,
+        say`: ${isDown ? say`${node(input.target)} was down` : 'the clients sent nothing'}`,
+      ),
+    ];
+  }
+  const isShort = factor > 1 && during < DELIVERED_SHARE * factor * before;
+  const lead = say`The load ${during > before ? 'rose' : 'went'} ${isShort ? 'only ' : ''}${rates}`;
+  const limit = isShort ? ', as each client waits for its response' : '';
+  if (!isHarmless) return [remark('load', lead, say`${limit}`)];
+  const effect =
+    otherFailures.length > 0
+      ? say`; requests kept failing ${whereCounted(subject)}`
+      : ', and no request failed';
+  return [remark('load', lead, say`${limit}${effect}`)];
+}
+
+function healingLine(subject: Subject, hasFailures: boolean): IncidentLine[] {
+  const { incident, action } = subject;
+  const { session, visibility } = incident;
+  const clips = clipsOf(session.branch.inputs, session.marks).filter(
+    ({ input, endsAtUs }) => isFaultName(input.action) && action.inputs.some(({ atUs }) => atUs === endsAtUs),
+  );
+  const ended = mergeGroupFaults(session.model, clips).filter(({ input }) => visibility.concerns(input));
+  const lead = joinParts(
+    ended.map(({ input }) => describeHealing(input)),
+    '. ',
+  );
+  if (hasFailures) return lead.length > 0 ? [remark('healed', lead)] : [];
+  const after = afterHealing(subject);
+  return [lead.length > 0 ? remark('healed', lead, say`; ${after}`) : remark('healed', after)];
+}
+
+function afterHealing(subject: Subject): NarrationPart[] {
+  const { action, otherFailures } = subject;
+  if (otherFailures.length === 0) return say`no request failed afterwards`;
+  const wereSentBefore = ofType(otherFailures, 'requests').every(({ row }) => row.lastStartUs < action.atUs);
+  return wereSentBefore
+    ? say`only requests that were sent before still failed`
+    : say`requests still failed ${whereCounted(subject)}`;
+}
+
+function isUnavailable({ action }: Input): boolean {
+  return takesDown(action) || action === 'isolate' || action === 'pause';
+}
+
+/** Why no request has failed, as far as the dropped messages and the target's kind tell. */
+function whyHarmless(
+  { incident, action, input, periods }: Subject,
+  target: SimNode | undefined,
+): NarrationPart[] {
+  const dropped = periods.flatMap(({ tally }) =>
+    action.inputs.flatMap(({ id }) => tally.dropped.get(id) ?? []),
+  );
+  const total = (of: 'all' | 'ofRequests'): number => dropped.reduce((sum, counts) => sum + counts[of], 0);
+  const { spare, neededOnly } = target ? wordsOf(incident, target) : {};
+  const isServing =
+    periods[0].tally.succeeded > 0 &&
+    !incident.findings.some(
+      ({ row, period }) => incident.periods[period] === periods[0] && row.type === 'requests',
+    );
+  if (target && neededOnly !== undefined) return say`: ${node(target.id)} is needed only ${neededOnly}`;
+  const hasPeer = incident.session.sim.world.nodes.some(
+    (one) => one !== target && one.kind === target?.kind && one.up,
+  );
+  if (spare !== undefined && isServing && hasPeer) return say`: ${spare}`;
+  if (total('ofRequests') > 0)
+    return say`, though ${grouped(total('ofRequests'))} of their messages got lost`;
+  if (total('all') > 0)
+    return say`; ${countWords(total('all'), 'background message was', 'background messages were')} lost`;
+  if (!target || input.action === 'pause' || incident.session.sim.kindOf(target).isSource) return [];
+  const isFirstFault = incident.recorder.actions.every(
+    ({ atUs, inputs }) =>
+      atUs >= action.atUs || inputs.every((one) => one.action === 'spike' || !isFaultName(one.action)),
+  );
+  return say`: none ${isServing && isFirstFault ? 'needed' : 'got as far as'} ${node(target.id)}`;
+}
+
+function faultLines(subject: Subject, isHarmless: boolean): IncidentLine[] {
+  const { incident, input } = subject;
+  const { world, model } = incident.session.sim;
+  const ids = isUnavailable(input) ? affectedNodes(input) : [];
+  const target = ids.length === 1 ? world.nodes.find(({ id }) => id === ids[0]) : undefined;
+  if (target && model.nodes[target.index].kind.isSource && input.action !== 'isolate')
+    return [remark('silent', say`The traffic from ${node(target.id)} stopped`, [], 'warn')];
+  const isAlone = world.nodes.every((one) => one === target || one.kind !== target?.kind || !one.present);
+  const missed = target && isAlone ? wordsOf(incident, target).missed : undefined;
+  const lines =
+    target && missed !== undefined ? [remark('missed', say`Without ${node(target.id)}, ${missed}`)] : [];
+  if (!isHarmless) return lines;
+  if (incident.session.playheadUs - input.atUs < incident.recorder.setup.secondUs)
+    return [remark('harmless', say`No effect on requests yet`), ...lines];
+  const index = incident.periods.length - subject.periods.length;
+  const failures = incident.findings.filter(({ row, period }) => period >= index && isChartedFailure(row));
+  const isAccomplice = failures.some(
+    ({ accomplices, owner }) => owner === null || accomplices.includes(subject.action),
+  );
+  const lead = say`No request failed${isAccomplice ? ' from it alone' : failures.length > 0 ? ' because of it' : ''}`;
+  return [remark('harmless', lead, subject.hasHarm ? [] : whyHarmless(subject, target)), ...lines];
+}
+
+/** @param own the findings that stand under the action */
+export function remarksOn(
+  incident: Incident,
+  action: UserAction,
+  input: DrawnInput,
+  own: readonly Finding[],
+): IncidentLine[] {
+  const { session, recorder, findings } = incident;
+  const reason = session.refusals.reasonFor(input.id);
+  const index = recorder.actions.indexOf(action);
+  const periods = incident.periods.slice(index);
+  if (periods.length === 0) return [];
+  if (reason !== undefined)
+    return [
+      remark(
+        'rejected',
+        say`It had no effect`,
+        say`: ${rejectionReason(session.model, input, reason)}`,
+        'warn',
+      ),
+    ];
+  const otherFailures = findings.filter(
+    ({ row, period, owner }) => period === index && owner !== action && isChartedFailure(row),
+  );
+  const hasHarm = own.some(({ row }) => 'meter' in row && recorder.setup.meters[row.meter].harm.to);
+  const subject: Subject = { incident, action, input, periods, otherFailures, hasHarm };
+  const isHarmless = !own.some(
+    ({ row }) => row.type === 'requests' && (row.outcome !== 'degraded' || row.others !== ''),
+  );
+  if (input.action === 'spike') return loadLine(subject, isHarmless);
+  if (isHealing(input.action)) return healingLine(subject, !isHarmless);
+  const outcome = outcomeLines(subject);
+  return outcome.length > 0 ? outcome : faultLines(subject, isHarmless);
+}
