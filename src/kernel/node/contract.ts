@@ -106,7 +106,7 @@ export interface NodeApi<P extends ParamSpecs> {
    * Records why a request fails here. Call it just before `reply`, `abandon` or `endRequest`, unless the node only
    * passes on the failure of one of its calls. It changes no event of the run.
    * @param request its number, as in `Message.request`
-   * @param id the same for all failures of this sort, such as `queueFull`
+   * @param id the same for all failures of this sort. It ends in `Full` or `Busy` if capacity was lacking
    * @param text a clause in the past tense that fits many requests. `{me}` is this node: `the queue of {me} was full`
    */
   giveReason(request: number, id: string, text: string): void;

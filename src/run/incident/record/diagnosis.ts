@@ -16,6 +16,14 @@ import {
 
 const CONDITION_LASTS_US = 50_000;
 
+/** What follows a reason when the node was itself waiting for another. */
+export const WHILE_BLOCKED = ' while waiting for';
+
+/** Only a lack of capacity can come from a node's waiting for another. */
+function isOverload({ id }: Reason): boolean {
+  return /(Full|Busy)$/.test(id);
+}
+
 export class Diagnosis {
   private readonly sim: Simulation;
   private readonly open: OpenRequests;
@@ -32,11 +40,14 @@ export class Diagnosis {
   reasonAt(request: OpenRequest, node: number, sinceUs: number): Reason | null {
     const { given } = request;
     const ofCall = this.reasonOfCalls(request, node, sinceUs);
-    const fault = ofCall?.fault ?? '';
-    if (given?.me === node && request.givenUs >= sinceUs) return this.withBlocker({ ...given, fault });
+    if (given?.me === node && request.givenUs >= sinceUs)
+      return this.withFault(isOverload(given) ? this.withBlocker(given) : given, ofCall);
     if (ofCall && ofCall.basis !== 'fault' && ofCall.id !== 'transit') return ofCall;
     const wait = this.waitReason(node);
-    return wait ? { ...wait, fault } : ofCall;
+    const lost = [ofCall, ...request.hops.map(({ reason }) => reason)].flatMap((reason) => reason ?? []);
+    return wait && (!ofCall || lost.some((reason) => this.explains(wait, reason)))
+      ? this.withFault(wait, ofCall)
+      : ofCall;
   }
 
   /** Why a call has no response. */
@@ -84,7 +95,9 @@ export class Diagnosis {
     const peers = (model.groups.get(model.nodes[reason.it].group) ?? []).filter(
       (index) => index !== reason.it && world.nodes[index].up,
     );
-    const waits = peers.flatMap((index) => this.waitReason(index) ?? []);
+    const waits = peers
+      .flatMap((index) => this.waitReason(index) ?? [])
+      .filter((wait) => this.explains(wait, reason));
     return 2 * waits.length > peers.length ? { ...waits[0], fault: reason.fault } : reason;
   }
 
@@ -120,6 +133,24 @@ export class Diagnosis {
     return decisive ? this.whyUnanswered(request, decisive) : null;
   }
 
+  private nodesNamedIn({ text }: Reason): number[] {
+    return text
+      .split(/[{}]/)
+      .flatMap((id, i) => (i % 2 === 1 ? (this.sim.model.nodeIndex.get(id) ?? []) : []));
+  }
+
+  /** A node's wait is no reason for a lost call if it is about other nodes. */
+  private explains(wait: Reason, lost: Reason): boolean {
+    const named = this.nodesNamedIn(wait);
+    return named.length === 0 || named.includes(lost.it);
+  }
+
+  /** Adds the fault that has hit the request's own call, or else the latest message to a node that the reason names. */
+  private withFault(reason: Reason, ofCall: Reason | null): Reason {
+    const losses = this.nodesNamedIn(reason).flatMap((named) => this.lossBetween(reason.me, named) ?? []);
+    return { ...reason, fault: [reason, ofCall, ...losses].find((one) => one?.fault)?.fault ?? '' };
+  }
+
   private conditionOf(node: number): NodeCondition {
     const { sim, open } = this;
     const { model, world } = sim;
@@ -144,7 +175,7 @@ export class Diagnosis {
   private withBlocker(reason: Reason): Reason {
     const { blocker } = this.conditionOf(reason.me);
     if (!blocker || reason.fault !== '') return reason;
-    const text = `${reason.text} while waiting for {it}, which was ${blocker.absence}`;
+    const text = `${reason.text}${WHILE_BLOCKED} {it}, which was ${blocker.absence}`;
     return {
       ...reason,
       text,

@@ -55,7 +55,7 @@ export class RequestTracker {
   readonly open: OpenRequests;
   private readonly sim: Simulation;
   private readonly diagnosis: Diagnosis;
-  /** The request that the current event is about, and the reason of a failure in it that serves no single request. */
+  /** The request that the current event is about, and the reason of a failure in it. Other requests may have waited for that call. */
   private current = { event: -1, request: null as OpenRequest | null, reason: null as Reason | null };
 
   constructor(sim: Simulation, open: OpenRequests) {
@@ -152,7 +152,11 @@ export class RequestTracker {
     const hop = message.role === 'reply' ? findHop(request, to, message) : undefined;
     if (!hop || hop.endedUs >= 0) return;
     if (isError)
-      hop.reason = this.errorOf(message, from, this.diagnosis.reasonAt(request, from, hop.arrivedUs));
+      hop.reason = this.errorOf(
+        message,
+        from,
+        this.diagnosis.reasonAt(request, from, hop.arrivedUs) ?? this.thisEvent().reason,
+      );
     hop.repliedUs = world.nowUs;
     hop.link = message.link;
   }
@@ -173,8 +177,11 @@ export class RequestTracker {
     this.move(request, message.link, 'delivered');
     const hop = findHop(request, message.role === 'reply' ? to : from, message);
     if (!hop || hop.endedUs >= 0) return;
-    if (message.role === 'reply') hop.endedUs = nowUs;
-    else hop.arrivedUs = nowUs;
+    if (message.role !== 'reply') hop.arrivedUs = nowUs;
+    else {
+      hop.endedUs = nowUs;
+      current.reason = hop.reason;
+    }
   }
 
   onDrop(lost: LostMessage): void {
@@ -184,7 +191,8 @@ export class RequestTracker {
     const request = this.open.byNumber.get(message.request);
     const hop =
       request && message.role !== 'note' && findHop(request, message.role === 'reply' ? to : from, message);
-    if (hop && hop.endedUs < 0) hop.reason = this.diagnosis.withPeers(lossReason(this.sim, lost));
+    // A lost error response does not change why the call has failed.
+    if (hop && hop.endedUs < 0) hop.reason ??= this.diagnosis.withPeers(lossReason(this.sim, lost));
   }
 
   /** A call times out, or a policy refuses it. */
@@ -205,8 +213,8 @@ export class RequestTracker {
         ? this.diagnosis.whyUnanswered(request, sent)
         : this.diagnosis.whySilent(node, toIndex);
     hop.endedUs = nowUs;
-    if (!request) current.reason = hop.reason;
-    else if (!sent) request.hops.push(hop);
+    current.reason = hop.reason;
+    if (!sent) request?.hops.push(hop);
   }
 
   private errorOf({ connection, status }: Message, node: number, known: Reason | null): Reason {

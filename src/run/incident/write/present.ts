@@ -162,10 +162,13 @@ function entryFacts({ session: { sim }, recorder, periods }: Incident): PresentF
   return [fact(entry.fate === 'overwritten' ? 'warn' : 'calm', withLinks(words))];
 }
 
-export function activeFaults({ session: { sim }, visibility }: Incident): PresentFact[] {
+function activeFaults({ session: { sim, refusals }, visibility }: Incident): PresentFact[] {
   const { nodes } = sim.world;
   const clips = sim.world.clips.filter(
-    ({ action, node: index }) => isFaultName(action) && (index < 0 || visibility.isRelated(nodes[index].id)),
+    ({ id, action, node: index }) =>
+      isFaultName(action) &&
+      refusals.reasonFor(id) === undefined &&
+      (index < 0 || (nodes[index].up && visibility.isRelated(nodes[index].id))),
   );
   const inState = (ids: readonly string[], state: string): NarrationPart[][] =>
     ids.length > 0

@@ -9,9 +9,12 @@ import { fillNodes, joinParts } from './wording';
 
 interface Step {
   atUs: number;
+  delayUs?: number;
   parts: NarrationPart[];
 }
 
+/** The last failure may come just before the step that has ended the failures, and is told after it. */
+const RECOVERY_DELAY_US = 500_000;
 /** A longer chain keeps this many steps at each end. */
 const KEPT_AT_ENDS = 2;
 
@@ -21,7 +24,11 @@ function stepOf(incident: Incident, rows: readonly ReactionRow[]): Step {
   if (latest.sort === 'step' || latest.sort === 'start')
     return { atUs: Math.min(...rows.map(({ fromUs }) => fromUs)), parts: fillNodes(incident, rows, 'and') };
   const atUs = latest.sort === 'recovery' ? latest.fromUs : latest.toUs;
-  return { atUs, parts: say`${fillNodes(incident, [latest], 'and')} at ${formatSeconds(atUs)}` };
+  return {
+    atUs,
+    delayUs: latest.sort === 'recovery' ? RECOVERY_DELAY_US : 0,
+    parts: say`${fillNodes(incident, [latest], 'and')} at ${formatSeconds(atUs)}`,
+  };
 }
 
 function latestOf(rows: readonly ReactionRow[]): ReactionRow {
@@ -52,7 +59,9 @@ export function reactionLine(incident: Incident, findings: readonly Finding[]): 
     return meter.harm.to ? [] : [{ atUs: row.fromUs, parts: withLinks(amountWords(meter, countOf(group))) }];
   });
   const rows = ofType(findings, 'reaction').map(({ row }) => row);
-  const steps = [...stepsOf(incident, rows), ...events].sort((a, b) => a.atUs - b.atUs);
+  const steps = [...stepsOf(incident, rows), ...events].sort(
+    (a, b) => a.atUs + (a.delayUs ?? 0) - b.atUs - (b.delayUs ?? 0),
+  );
   if (steps.length === 0) return [];
   const words = steps.map(({ parts }) => parts);
   if (words.length > 2 * KEPT_AT_ENDS + 1)

@@ -1,10 +1,10 @@
 /** The lines on an action itself: that it was rejected, its outcome, the load that it added, or why it did no harm. */
 import { isFaultName, isHealing, takesDown, type Input } from '../../../kernel/shared/input';
-import { US_PER_S } from '../../../kernel/shared/time';
+import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import type { SimNode } from '../../../kernel/world';
 import { displayOf, type KindNarration } from '../../../nodes/display/index';
 import { grouped } from '../../../nodes/wording/phrases';
-import { formatRate } from '../../../scenario/text/signal-format';
+import { formatLatency, formatRate } from '../../../scenario/text/signal-format';
 import { describeHealing, rejectionReason } from '../../narration/action-words';
 import type { DrawnInput } from '../../narration/as-drawn';
 import { affectedNodes, mergeGroupFaults } from '../../narration/group-faults';
@@ -22,6 +22,7 @@ import type { UserAction } from '../actions';
 import type { IncidentLine, Tone } from '../log';
 import { countSince, findOutcome } from '../record/action-result';
 import type { Period } from '../record/recorder';
+import { slowThresholdUs } from '../record/recording';
 import { isChartedFailure, ofType, type Finding, type Incident } from './findings';
 import { actionNoun, joinParts } from './wording';
 
@@ -85,17 +86,29 @@ function outcomeLines({ incident, input, periods }: Subject): IncidentLine[] {
   return effect ? [...lines, remark('effect', withLinks(effect.says), [], effect.tone)] : lines;
 }
 
-/** Where the failures of the period stand, if they all stand under one action. */
-function whereCounted({ otherFailures }: Subject): NarrationPart[] {
-  const [{ owner }] = otherFailures;
-  const isShared = owner && otherFailures.every((finding) => finding.owner === owner);
+/** Where some findings stand, if they all stand under one action. */
+function whereCounted(findings: readonly Finding[]): NarrationPart[] {
+  const [{ owner }] = findings;
+  const isShared = owner && findings.every((finding) => finding.owner === owner);
   return isShared ? say`due to ${actionNoun(owner)}` : say`for other reasons`;
 }
 
+/** What became of the requests during a spike that has done no harm by itself. */
+function duringSpike({ incident, periods, otherFailures }: Subject): NarrationPart[] {
+  if (otherFailures.length > 0) return say`; requests kept failing ${whereCounted(otherFailures)}`;
+  const slow = ofType(incident.findings, 'requests').filter(
+    ({ row, period }) => row.outcome === 'slow' && incident.periods[period] === periods[0],
+  );
+  return slow.length > 0 ? say`; requests kept waiting ${whereCounted(slow)}` : say`, and no request failed`;
+}
+
 function loadLine(subject: Subject, isHarmless: boolean): IncidentLine[] {
-  const { incident, input, periods, otherFailures } = subject;
+  const { incident, input, periods } = subject;
   const { load } = periods[0].result;
-  if (!load) return [];
+  if (!load)
+    return periods.length > 1
+      ? [remark('brief', say`The next action came before its load could be measured`)]
+      : [];
   const { before, during } = load;
   const factor = Number(input.args[0]);
   const rates = `from ${formatRate(before)} to ${formatRate(during)} req/s`;
@@ -112,12 +125,7 @@ function loadLine(subject: Subject, isHarmless: boolean): IncidentLine[] {
   const isShort = factor > 1 && during < DELIVERED_SHARE * factor * before;
   const lead = say`The load ${during > before ? 'rose' : 'went'} ${isShort ? 'only ' : ''}${rates}`;
   const limit = isShort ? ', as each client waits for its response' : '';
-  if (!isHarmless) return [remark('load', lead, say`${limit}`)];
-  const effect =
-    otherFailures.length > 0
-      ? say`; requests kept failing ${whereCounted(subject)}`
-      : ', and no request failed';
-  return [remark('load', lead, say`${limit}${effect}`)];
+  return [remark('load', lead, say`${limit}${isHarmless ? duringSpike(subject) : ''}`)];
 }
 
 function healingLine(subject: Subject, hasFailures: boolean): IncidentLine[] {
@@ -136,13 +144,13 @@ function healingLine(subject: Subject, hasFailures: boolean): IncidentLine[] {
   return [lead.length > 0 ? remark('healed', lead, say`; ${after}`) : remark('healed', after)];
 }
 
-function afterHealing(subject: Subject): NarrationPart[] {
-  const { action, otherFailures } = subject;
-  if (otherFailures.length === 0) return say`no request failed afterwards`;
+function afterHealing({ action, periods, otherFailures }: Subject): NarrationPart[] {
+  if (otherFailures.length === 0)
+    return say`no request failed ${periods.length > 1 ? 'until the next action' : 'afterwards'}`;
   const wereSentBefore = ofType(otherFailures, 'requests').every(({ row }) => row.lastStartUs < action.atUs);
   return wereSentBefore
     ? say`only requests that were sent before still failed`
-    : say`requests still failed ${whereCounted(subject)}`;
+    : say`requests still failed ${whereCounted(otherFailures)}`;
 }
 
 function isUnavailable({ action }: Input): boolean {
@@ -173,6 +181,11 @@ function whyHarmless(
     return say`, though ${grouped(total('ofRequests'))} of their messages got lost`;
   if (total('all') > 0)
     return say`; ${countWords(total('all'), 'background message was', 'background messages were')} lost`;
+  const isQuick = ![...periods[0].tally.rows.values()].some(({ type }) => type === 'requests');
+  if (!target && isServing && isQuick && input.action !== 'partition') {
+    const overUs = slowThresholdUs(incident.recorder.actual.counts.baseline.slowestUs.charted);
+    return say`, and none waited over ${formatLatency(overUs / US_PER_MS)}`;
+  }
   if (!target || input.action === 'pause' || incident.session.sim.kindOf(target).isSource) return [];
   const isFirstFault = incident.recorder.actions.every(
     ({ atUs, inputs }) =>
@@ -228,7 +241,9 @@ export function remarksOn(
   const otherFailures = findings.filter(
     ({ row, period, owner }) => period === index && owner !== action && isChartedFailure(row),
   );
-  const hasHarm = own.some(({ row }) => 'meter' in row && recorder.setup.meters[row.meter].harm.to);
+  const hasHarm = own.some(
+    ({ row }) => row.type === 'requests' || ('meter' in row && recorder.setup.meters[row.meter].harm.to),
+  );
   const subject: Subject = { incident, action, input, periods, otherFailures, hasHarm };
   const isHarmless = !own.some(
     ({ row }) => row.type === 'requests' && (row.outcome !== 'degraded' || row.others !== ''),

@@ -5,6 +5,7 @@ import { US_PER_MS } from '../../../kernel/shared/time';
 import { link, node, say, textOf, type NarrationPart } from '../../shared/narration-parts';
 import { countWords } from '../../shared/quantities';
 import type { IncidentLine, LineMeasure } from '../log';
+import { WHILE_BLOCKED } from '../record/diagnosis';
 import { slowThresholdUs } from '../record/recording';
 import { isDirect, type RequestRow } from '../record/tally';
 import { countOf, groupedBy, ofType, type Finding, type Incident } from './findings';
@@ -30,7 +31,9 @@ function verbOf(findings: readonly RequestFinding[], overUs: number): string {
 
 /** The most frequent first. The messages that one fault has dropped are one reason, wherever that was. */
 function byReason(findings: readonly RequestFinding[]): RequestFinding[][] {
-  return mostFirst(groupedBy(findings, ({ row }) => (isDirect(row) ? row.fault : row.text)));
+  return mostFirst(
+    groupedBy(findings, ({ row }) => (isDirect(row) ? row.fault : row.text.split(WHILE_BLOCKED)[0])),
+  );
 }
 
 function mostFirst(groups: RequestFinding[][]): RequestFinding[][] {
@@ -64,7 +67,8 @@ function requestLine(
   const of = sortOf(findings[0]);
   const { others } = findings[0].row;
   const count = countOf(findings);
-  const { atUs, toUs, suffix, ...frame } = frameOf(findings);
+  const reasons = withReasons ? say`: ${describeReasons(incident, findings)}` : [];
+  const { atUs, toUs, suffix, ...frame } = frameOf(findings, reasons);
   const overUs = slowThresholdUs(actual.counts.baseline.slowestUs.charted);
   const names = setup.model.nodes.flatMap(({ id, group }, index) =>
     (others === '' ? setup.roles[index] === 'charted' : group === others) ? id : [],
@@ -79,7 +83,7 @@ function requestLine(
     key: `${of} ${others}`,
     tone: of === 'failed' && others === '' ? 'bad' : 'warn',
     lead: say`${requests}${others === '' ? '' : say` of ${node(others)}`} ${verbOf(findings, overUs)}`,
-    rest: withReasons ? say`: ${describeReasons(incident, findings)}${suffix}` : suffix,
+    rest: say`${reasons}${suffix}`,
     ...frame,
     atUs,
     request,

@@ -40,6 +40,8 @@ function describe({ session }: Incident, input: DrawnInput, keys?: readonly stri
   }
   if (action === 'spike' && Number(args[0]) > 1)
     return say`You sent ${String(args[0])}× the traffic${describeTarget(input)}`;
+  if (action === 'slow' && Number(args[0]) > 1)
+    return say`You made ${describeTarget(input)} ${String(args[0])}× slower`;
   if (action === 'heal')
     return target === '' || target === '*' ? say`You healed all faults` : say`You healed ${node(target)}`;
   const isPlain = args.length === 0 && !target.includes('>');

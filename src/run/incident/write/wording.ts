@@ -42,9 +42,10 @@ export function fillNodes(
   );
 }
 
-/** The time of some findings, and the earlier action that most of them also need. */
+/** The time of some findings, and the earlier action that most of them also need, unless the reason names its target. */
 export function frameOf(
   findings: readonly Finding[],
+  reason: readonly NarrationPart[] = [],
 ): Pick<IncidentLine, 'interval' | 'isCombined'> & { atUs: number; toUs: number; suffix: NarrationPart[] } {
   const atUs = Math.min(...findings.map(({ row }) => row.fromUs));
   const toUs = Math.max(...findings.map(({ row }) => row.toUs));
@@ -56,7 +57,9 @@ export function frameOf(
   if (!accomplice || 2 * countOf(combined) <= countOf(findings)) return { interval, atUs, toUs, suffix: [] };
   const { owner } = combined[0];
   const relation = owner && isHealingAction(owner) ? 'as an after-effect of' : 'in combination with';
-  return { interval, atUs, toUs, isCombined: true, suffix: say`, ${relation} ${actionNoun(accomplice)}` };
+  const isNamed = reason.some(({ text, link }) => link && text === accomplice.inputs[0].target);
+  const suffix = isNamed ? [] : say`, ${relation} ${actionNoun(accomplice)}`;
+  return { interval, atUs, toUs, isCombined: true, suffix };
 }
 
 const NOUNS: Readonly<Partial<Record<string, string>>> = {
