@@ -178,7 +178,7 @@ export interface IncidentReport {
   /** One for each action, the oldest first. `failed` counts the requests that failed because of it. */
   actions: { atSec: number; title: string; failed: number; lines: string[] }[];
   /** What no evidence ties to one action, such as the errors that the system has anyway. */
-  unattributed: { failed: number; lines: string[] };
+  unattributed: { title: string; failed: number; lines: string[] };
 }
 
 export interface RunResult extends Summary {

@@ -61,5 +61,5 @@ export interface IncidentLog {
   /** One for each action, the oldest first. */
   blocks: IncidentBlock[];
   /** What no evidence ties to an action. */
-  unattributed: IncidentLines;
+  unattributed: IncidentLines & { title: string };
 }

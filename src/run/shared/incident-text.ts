@@ -3,8 +3,6 @@ import { US_PER_S } from '../../kernel/shared/time';
 import type { IncidentLine, IncidentLog } from '../incident/log';
 import { textOf } from './narration-parts';
 
-export const UNATTRIBUTED_TITLE = 'Not due to one action alone';
-
 /** What each action of a run did. */
 export interface IncidentReport {
   /** The state at the end: failing requests, work that piles up, and the active faults. */
@@ -12,7 +10,7 @@ export interface IncidentReport {
   /** One for each action, the oldest first. `failed` counts the requests that failed because of it. */
   actions: { atSec: number; title: string; failed: number; lines: string[] }[];
   /** What no evidence ties to one action, such as the errors that the system has anyway. */
-  unattributed: { failed: number; lines: string[] };
+  unattributed: { title: string; failed: number; lines: string[] };
 }
 
 export function lineText({ lead, rest, interval }: IncidentLine): string {
@@ -33,7 +31,7 @@ export function reportOf(log: IncidentLog): IncidentReport {
       failed,
       lines: lines.map(lineText),
     })),
-    unattributed: { failed: unattributed.failed, lines: unattributed.lines.map(lineText) },
+    unattributed: { ...unattributed, lines: unattributed.lines.map(lineText) },
   };
 }
 
@@ -44,7 +42,7 @@ export function reportText({ now, actions, unattributed }: IncidentReport): stri
   ];
   return [
     ...actions.flatMap(({ atSec, title, lines }) => block(`${atSec.toFixed(1)} s ${title}`, lines)),
-    ...(unattributed.lines.length > 0 ? block(UNATTRIBUTED_TITLE, unattributed.lines) : []),
+    ...(unattributed.lines.length > 0 ? block(unattributed.title, unattributed.lines) : []),
     ...(now === '' ? [] : [`Now: ${now}`]),
   ].join('\n');
 }

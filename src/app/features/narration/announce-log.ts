@@ -9,7 +9,7 @@ const COUNTS =
 /** The sentences of a log, by a key that stays while their counts grow. */
 export function sentencesOf({ blocks, unattributed }: IncidentLog): Map<string, string> {
   const sentences = new Map<string, string>();
-  for (const { atUs, title, lines } of [...blocks, { atUs: -1, title: [], ...unattributed }]) {
+  for (const { atUs, title, lines } of [...blocks, { ...unattributed, atUs: -1, title: [] }]) {
     if (title.length > 0) sentences.set(String(atUs), textOf(title));
     for (const { key, lead, rest } of lines) {
       const text = textOf([...lead, ...rest])

@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import type { IncidentLog } from '../../../protocol/messages';
 import { Dialog } from '../../../ui/dialog';
-import { Blocks } from './incident-log';
 import styles from './incident-log.module.css';
+import { Blocks } from './log-blocks';
 
 export function LogDialog({ log, onClose }: { log: IncidentLog; onClose: () => void }): ReactNode {
   return (

@@ -1,23 +1,24 @@
 /** What an action has done by itself: the load of a spike, and the outcome that a node reports for its own action. */
-import { countBetween } from '../../../kernel/metrics/readings';
 import type { ActionOutcome } from '../../../kernel/node/node-action';
 import type { Input } from '../../../kernel/shared/input';
 import { sum } from '../../../kernel/shared/numbers';
 import type { ScalingPhase } from '../../../kernel/shared/removal';
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { Simulation } from '../../../kernel/simulation';
+import { isCutOff } from '../../why/reach';
 import type { UserAction } from '../actions';
 
 export interface ActionResult {
   /** The totals of all counters just before the action. */
   counters: Float64Array;
-  /** The requests per second that the clients of a spike sent before it, and during it. */
-  load?: { before: number; during: number };
+  /** The nodes that it has cut off from all those with which they exchange messages. */
+  cutOff: readonly number[];
+  /** The requests that some clients sent during a spike, and in the same time of the run without it. */
+  load?: { sent: number; without: number; spanUs: number; isCharted: boolean };
   /** The outcome at the next action, since the node forgets it when it gets another. */
   outcome?: ActionOutcome | null;
 }
 
-const LOAD_BEFORE_US = 5 * US_PER_S;
 /** A rate over a shorter time is mostly chance. */
 const MIN_LOAD_US = US_PER_S / 2;
 
@@ -28,7 +29,14 @@ const SCALING_WORDS: Readonly<Record<ScalingPhase, string>> = {
 };
 
 export function beginResult({ world: { metrics } }: Simulation): ActionResult {
-  return { counters: metrics.counters.map((count, index) => count + metrics.counterTotals[index]) };
+  return {
+    counters: metrics.counters.map((count, index) => count + metrics.counterTotals[index]),
+    cutOff: [],
+  };
+}
+
+export function cutOffNodes({ world }: Simulation): number[] {
+  return world.nodes.filter((node) => isCutOff(world, node)).map(({ index }) => index);
 }
 
 /** The growth of a counter, given by its full name, since the action. */
@@ -39,25 +47,15 @@ export function countSince({ model, world }: Simulation, { counters }: ActionRes
   return Math.round(world.metrics.counters[index] + world.metrics.counterTotals[index] - counters[index]);
 }
 
-/** The result with the load up to now, while a spike of the action lasts. */
-export function withLoad(
-  sim: Simulation,
-  { inputs, atUs }: UserAction,
-  result: ActionResult,
-  nowUs: number,
-): ActionResult {
-  const spikes = inputs.filter(({ action, untilUs }) => action === 'spike' && nowUs <= (untilUs ?? Infinity));
-  if (spikes.length === 0 || nowUs - atUs < MIN_LOAD_US) return result;
-  const metrics = spikes.map(({ target }) => `${target}.requests.arrived`);
-  const fromUs = Math.max(0, atUs - LOAD_BEFORE_US);
-  const countBefore = (metric: string): number => {
-    const place = sim.model.catalog.places.get(metric);
-    return place ? countBetween(sim.world.metrics, place.index, fromUs, atUs, nowUs) : 0;
-  };
-  const before =
-    result.load?.before ?? (sum(metrics.map(countBefore)) * US_PER_S) / Math.max(1, atUs - fromUs);
-  const during = (sum(metrics.map((metric) => countSince(sim, result, metric))) * US_PER_S) / (nowUs - atUs);
-  return { ...result, load: { before, during } };
+/** Whether the load of the action is being measured. */
+export function isSpiking({ inputs, atUs }: UserAction, nowUs: number): boolean {
+  const isOpen = inputs.some(({ action, untilUs }) => action === 'spike' && nowUs <= (untilUs ?? Infinity));
+  return isOpen && nowUs - atUs >= MIN_LOAD_US;
+}
+
+/** The requests that some clients have sent since the action. */
+export function sentSince(sim: Simulation, result: ActionResult, clients: readonly string[]): number {
+  return sum(clients.map((id) => countSince(sim, result, `${id}.requests.arrived`)));
 }
 
 /** Whether an action that a node has accepted has also worked. Undefined when the node no longer knows. */

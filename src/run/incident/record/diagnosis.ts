@@ -1,6 +1,7 @@
 /** Finds why a request has failed or still waits, by following its calls to the link that decides. */
 import type { LostMessage } from '../../../kernel/network/message';
 import type { Simulation } from '../../../kernel/simulation';
+import { isCutOff } from '../../why/reach';
 import { waitAt } from '../../why/waits';
 import type { Hop, NodeCondition, OpenRequest, OpenRequests } from './open-requests';
 import {
@@ -63,13 +64,22 @@ export class Diagnosis {
       );
     }
     const { up, sinceUs } = sim.world.nodes[hop.to];
-    if (!up || sinceUs > hop.arrivedUs)
-      return this.withPeers(downReason(hop.to, this.open.downFaults[hop.to]));
+    if (!up || sinceUs > hop.arrivedUs) return this.whyDown(request, hop.to, this.open.downFaults[hop.to]);
     return (
       pauseReason(sim, hop.to) ??
       this.reasonAt(request, hop.to, hop.arrivedUs) ??
       this.longestWait(request, this.heldAt(hop.to))
     );
+  }
+
+  /** For a request at a node that has gone down. If it was there only because a call had been lost, that came first. */
+  whyDown(request: OpenRequest | undefined, node: number, fault: string): Reason {
+    const lost = request?.hops.find(
+      ({ from, endedUs, reason }) => from === node && endedUs < 0 && reason?.fault,
+    );
+    return lost?.reason && lost.reason.fault !== fault
+      ? lost.reason
+      : this.withPeers(downReason(node, fault));
   }
 
   /** The reason of the call that was given up after taking most of a request's time, if there is one. */
@@ -80,9 +90,19 @@ export class Diagnosis {
     return last && last.endedUs - failed[0].sentUs >= halfUs / 2 ? last.reason : null;
   }
 
-  /** The place where a request is now, unless it has waited longer at another. */
-  longestWait({ longestAt, longestUs, movedUs }: OpenRequest, present: Reason): Reason {
-    return longestAt && longestUs > this.sim.world.nowUs - movedUs ? longestAt : present;
+  /**
+   * The place where a request is now, or another where it has waited longer. A healthy link takes the longest part of
+   * many a request, so it is named only if it has taken most of the time.
+   */
+  longestWait(
+    { longestAt, longestUs, movedUs, startUs, client, given }: OpenRequest,
+    present: Reason,
+  ): Reason {
+    const { nowUs } = this.sim.world;
+    const place = longestAt && longestUs > nowUs - movedUs ? longestAt : present;
+    const isMostOfIt = 2 * Math.max(longestUs, nowUs - movedUs) > nowUs - startUs;
+    if (place.id !== 'transit' || place.basis !== 'place' || isMostOfIt) return place;
+    return given ?? { ...ruleAt(client, 'roundTrips', '{me} needed many round trips'), basis: 'place' };
   }
 
   heldAt(node: number): Reason {
@@ -139,10 +159,11 @@ export class Diagnosis {
       .flatMap((id, i) => (i % 2 === 1 ? (this.sim.model.nodeIndex.get(id) ?? []) : []));
   }
 
-  /** A node's wait is no reason for a lost call if it is about other nodes. */
+  /** A node's wait is no reason for a lost call if it is about other nodes, or the node reaches none at all. */
   private explains(wait: Reason, lost: Reason): boolean {
     const named = this.nodesNamedIn(wait);
-    return named.length === 0 || named.includes(lost.it);
+    const { world } = this.sim;
+    return named.length === 0 || (named.includes(lost.it) && !isCutOff(world, world.nodes[wait.me]));
   }
 
   /** Adds the fault that has hit the request's own call, or else the latest message to a node that the reason names. */

@@ -51,7 +51,7 @@ export function readPeak({ sim, tally, meter, index }: Reading): void {
   if (row) row.count = Math.max(row.count, tally.values[index]);
 }
 
-/** A level is high if it is far above the baseline, or if a node gives a reason for it that is new. */
+/** A level is high if it is far above the baseline, or above it for a reason that is new. */
 export function sampleLevel(
   { sim, tally, meter, index, nowUs }: Reading,
   watch: LevelWatch,
@@ -69,7 +69,10 @@ export function sampleLevel(
     if (isNewReason) watch.usualReasons.push(wait.reason);
     return;
   }
-  watch.streak = isNewReason || isUnusual(meter, level, watch.usualPeak) ? watch.streak + 1 : 0;
+  watch.streak =
+    (isNewReason && level > watch.usualPeak) || isUnusual(meter, level, watch.usualPeak)
+      ? watch.streak + 1
+      : 0;
   if (!isHigh(watch)) return;
   const row = addTo(tally, meter.topic, 0, {
     ...{

@@ -1,6 +1,7 @@
 /** The reasons that the kernel knows for a failed or slow request: faults, call policies, and places. */
 import { faultOnLink, faultOnNode } from '../../../kernel/faults/blame';
 import type { LostMessage } from '../../../kernel/network/message';
+import { sum } from '../../../kernel/shared/numbers';
 import type { Simulation } from '../../../kernel/simulation';
 import type { SimNode } from '../../../kernel/world';
 import { policyDisplayOf } from '../../../nodes/toolkit/policies/policy-display';
@@ -69,15 +70,20 @@ export function heldReason({ model, world }: Simulation, index: number): Reason 
   const place = (text: string): Reason => ({ ...ruleAt(index, 'held', text), basis: 'place' });
   if (node.slow > 1)
     return { ...ruleAt(index, 'slowed', '{me} was slowed down'), fault: faultOnNode(world, index, 'slow') };
+  if (model.nodes[index].kind.isSource) return place('the wait at {me} took too long');
   const queue = model.catalog.places.get(`${node.id}.queueLength`);
-  return place(queue && world.metrics.gauges[queue.index] > 0 ? 'queued at {me}' : 'held up at {me}');
+  return place(
+    queue && world.metrics.gauges[queue.index] > 0
+      ? 'the queue of {me} was too long'
+      : '{me} was slow to respond',
+  );
 }
 
 /** For a request that has spent most of its time on a link. */
 export function transitReason({ world }: Simulation, index: number): Reason {
   const link = world.links[index];
   const fault = faultOnLink(link, 'latency');
-  const text = `${fault === '' ? 'held up on the link' : 'held up by the added latency'} between {me} and {it}`;
+  const text = `the link between {me} and {it} ${fault === '' ? 'took too long' : 'had added latency'}`;
   const me = Math.min(link.from, link.to);
   const reason = ruleAt(me, 'transit', text, link.from + link.to - me);
   return { ...reason, fault, basis: fault === '' ? 'place' : 'rule' };
@@ -91,15 +97,16 @@ function absenceOf({ model, world }: Simulation, caller: SimNode, callee: SimNod
   return callee.slow > 1 ? 'slow' : null;
 }
 
-/** The node for which most open calls of a busy node wait in vain. That is what keeps its workers busy. */
+/** If most open calls of a busy node wait in vain, the node to which most of those go. That keeps its workers busy. */
 export function findBlocker(sim: Simulation, index: number): { node: number; absence: string } | null {
   const { nodes } = sim.world;
-  const calls = nodes[index].calls.filter(({ id, control }) => id !== 0 && !control);
+  const calls = nodes[index].calls.filter(({ id, control, toIndex }) => id !== 0 && !control && toIndex >= 0);
   const counts = new Map<number, number>();
   for (const { toIndex } of calls) counts.set(toIndex, (counts.get(toIndex) ?? 0) + 1);
-  for (const [node, count] of counts) {
-    const absence = 2 * count > calls.length && node >= 0 && absenceOf(sim, nodes[index], nodes[node]);
-    if (absence) return { node, absence };
-  }
-  return null;
+  const absent = [...counts].flatMap(([node, count]) => {
+    const absence = absenceOf(sim, nodes[index], nodes[node]);
+    return absence === null ? [] : { node, count, absence };
+  });
+  const isBlocked = 2 * sum(absent.map(({ count }) => count)) > calls.length;
+  return isBlocked ? absent.reduce((a, b) => (b.count > a.count ? b : a)) : null;
 }

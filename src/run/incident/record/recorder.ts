@@ -12,7 +12,14 @@ import { checkpointAtTime, takeCheckpoint } from '../../history/checkpoints';
 import { firstDifferenceUs } from '../../history/difference';
 import type { Session } from '../../session';
 import { actionsOf, type UserAction } from '../actions';
-import { beginResult, findOutcome, withLoad, type ActionResult } from './action-result';
+import {
+  beginResult,
+  cutOffNodes,
+  findOutcome,
+  isSpiking,
+  sentSince,
+  type ActionResult,
+} from './action-result';
 import { compareRow, rowsToCompare, type Comparisons } from './evidence';
 import { Recording, startRecording, type SavedRecording, type Setup } from './recording';
 import type { Tally } from './tally';
@@ -113,9 +120,8 @@ export class IncidentRecorder {
       const action = this.actions.at(progress.closed.length + Number(progress.open !== null));
       const nextUs = Math.min((Math.floor(progress.us / tickUs) + 1) * tickUs, action?.atUs ?? Infinity);
       if (nextUs > untilUs) break;
-      const begun = action?.atUs === nextUs ? action : null;
-      if (begun) this.beginPeriod(begun);
-      this.sample(nextUs, begun?.id);
+      if (action?.atUs === nextUs) this.beginPeriod(action);
+      else this.sample(nextUs);
       progress.us = nextUs;
       this.checkpointIfDue();
     }
@@ -129,8 +135,23 @@ export class IncidentRecorder {
     recording.sample(nowUs, fault);
     const { open, closed } = this.progress;
     if (!open) return;
-    open.result = withLoad(recording.sim, this.actions[closed.length], open.result, nowUs);
+    const action = this.actions[closed.length];
+    if (isSpiking(action, nowUs)) open.result = this.withLoad(action, open.result, nowUs);
     this.compare({ ...open, tally: recording.counts.tally }, nowUs, 'sample');
+  }
+
+  /** The load is that of the charts, unless they leave out the clients of the spike. */
+  private withLoad({ id, inputs, atUs }: UserAction, result: ActionResult, nowUs: number): ActionResult {
+    const { model, roles } = this.setup;
+    const other = this.muted.get(id);
+    if (!other) return result;
+    other.advance(nowUs);
+    const charted = model.nodes.filter((_, index) => roles[index] === 'charted').map((node) => node.id);
+    const isCharted = inputs.some(({ target }) => charted.includes(target));
+    const clients = isCharted ? charted : inputs.map(({ target }) => target);
+    const sent = sentSince(this.actual.sim, result, clients);
+    const without = sentSince(other.sim, result, clients);
+    return { ...result, load: { sent, without, spanUs: nowUs - atUs, isCharted } };
   }
 
   /** The other runs advance only while a row needs their evidence. Levels are compared only by samples. */
@@ -157,7 +178,9 @@ export class IncidentRecorder {
       const period = { tally: actual.counts.tally, comparisons, result: { ...result, outcome } };
       progress.closed = [...progress.closed, period];
     }
-    progress.open = { comparisons: new Map(), result: beginResult(actual.sim) };
+    const open = { comparisons: new Map(), result: beginResult(actual.sim) };
+    const cutOffBefore = cutOffNodes(actual.sim);
+    progress.open = open;
     actual.restartTally();
     this.dropLeastSuspect();
     for (const other of this.muted.values()) {
@@ -168,6 +191,8 @@ export class IncidentRecorder {
       other.restartTally();
     }
     this.muted.set(action.id, new Recording(setup, actual.state, this.inputsWithout(action.id)));
+    this.sample(action.atUs, action.id);
+    open.result.cutOff = cutOffNodes(actual.sim).filter((index) => !cutOffBefore.includes(index));
   }
 
   /** Makes room for a new action. The oldest one goes, but faults that are still open stay longest. */

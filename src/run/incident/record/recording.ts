@@ -45,8 +45,10 @@ interface Counts {
   levels: LevelWatch[];
   /** The number of the first request that has not been checked for being slow. */
   slowCursor: number;
-  /** Since the failures began: the last one, the successes after it, and the most successes between two. */
-  failing: { lastUs: number; successes: number; longestPause: number } | null;
+  /** Since the failures began: the last one, the first success after it and their count, and the most between two. */
+  failing: { lastUs: number; resumedUs: number; successes: number; longestPause: number } | null;
+  /** A backlog has been high, and has not drained since. */
+  hasBacklog: boolean;
   isStopped: boolean;
 }
 
@@ -60,7 +62,8 @@ const EXAMPLE_SEC = 3;
 /** While a fault lasts, a short pause in the failures may be chance. */
 const RECOVERY = { duringFault: { sec: 2, successes: 20 }, afterFault: { sec: 1, successes: 3 } };
 const RECOVERED = 'failures stopped';
-const DRAINED = 'the backlog was back to normal';
+const RESUMED = 'requests succeeded again';
+const DRAINED = 'the backlog was down to its usual size';
 
 /** The latency from which a request is slow: a round number well above the longest of the baseline. */
 export function slowThresholdUs(slowestUs: number): number {
@@ -83,6 +86,7 @@ export function startRecording({ meters }: Setup, world: World): SavedRecording 
     levels: meters.map(() => ({ usualPeak: 0, usualReasons: [], streak: 0 })),
     slowCursor: world.requests + 1,
     failing: null,
+    hasBacklog: false,
     isStopped: false,
   };
   return { world, counts };
@@ -154,16 +158,13 @@ export class Recording {
   sample(nowUs: number, fault = ''): Tally {
     const { counts, setup, sim } = this;
     const { baseline, levels, tally } = counts;
-    const hasBacklog = (): boolean => setup.meters.some(({ harm }, i) => harm.isBacklog && isHigh(levels[i]));
-    const hadBacklog = hasBacklog();
     this.flagSlowRequests(nowUs);
     for (const [index, meter] of setup.meters.entries()) {
       const reading = { sim, tally, meter, index, nowUs };
       if (meter.isLevel) sampleLevel(reading, levels[index], baseline.topics === null);
       else readGrowth(reading, fault);
     }
-    if (hasBacklog()) tally.rows.delete(DRAINED);
-    else if (hadBacklog) this.addReaction(-1, { text: DRAINED, sort: 'recovery', it: -1 }, nowUs);
+    this.noteDrained(nowUs);
     this.noteRecovery(nowUs);
     return tally;
   }
@@ -189,6 +190,23 @@ export class Recording {
     }
   }
 
+  /** A backlog has drained once no level is high any more, and all backlogs are within the baseline. */
+  private noteDrained(nowUs: number): void {
+    const { counts, setup } = this;
+    const { levels, tally } = counts;
+    const backlogs = setup.meters.flatMap(({ harm }, index) => (harm.isBacklog ? index : []));
+    if (levels.some(isHigh)) {
+      counts.hasBacklog ||= backlogs.some((index) => isHigh(levels[index]));
+      tally.rows.delete(DRAINED);
+    } else if (
+      counts.hasBacklog &&
+      backlogs.every((index) => tally.values[index] <= levels[index].usualPeak)
+    ) {
+      counts.hasBacklog = false;
+      this.addReaction(-1, { text: DRAINED, sort: 'recovery', it: -1 }, nowUs);
+    }
+  }
+
   private noteRecovery(nowUs: number): void {
     const { counts, setup, sim } = this;
     const { failing } = counts;
@@ -197,7 +215,10 @@ export class Recording {
     if (!failing || failing.successes < successes + 3 * failing.longestPause) return;
     if (nowUs - failing.lastUs < sec * Math.min(US_PER_S, setup.secondUs)) return;
     for (const { slowRow } of counts.requests.byNumber.values()) if (slowRow !== null) return;
-    this.addReaction(-1, { text: RECOVERED, sort: 'recovery', it: -1 }, nowUs, failing.lastUs);
+    // Requests that hang do not fail, so the last failure may be long before the recovery.
+    const hasHung = failing.resumedUs - failing.lastUs > US_PER_S;
+    const recovery: Reaction = { text: hasHung ? RESUMED : RECOVERED, sort: 'recovery', it: -1 };
+    this.addReaction(-1, recovery, nowUs, hasHung ? failing.resumedUs : failing.lastUs);
     counts.failing = null;
   }
 
@@ -208,6 +229,7 @@ export class Recording {
     if (status === 'cancelled' || role === 'unrelated') return;
     if (isGood(status) && role === 'charted') {
       counts.tally.succeeded++;
+      if (counts.failing?.successes === 0) counts.failing.resumedUs = this.sim.world.nowUs;
       if (counts.failing) counts.failing.successes++;
     }
     if (status !== 'completed') this.addFailures(request, status, tracker.whyFailed(request, status));
@@ -229,10 +251,12 @@ export class Recording {
     const { successes = 0, longestPause = 0 } = counts.failing ?? {};
     counts.failing = {
       lastUs: this.sim.world.nowUs,
+      resumedUs: 0,
       successes: 0,
       longestPause: Math.max(longestPause, successes),
     };
     counts.tally.rows.delete(RECOVERED);
+    counts.tally.rows.delete(RESUMED);
   }
 
   /** @returns the key of the row */
@@ -289,8 +313,7 @@ export class Recording {
 
   private onDrop(lost: LostMessage): void {
     const { dropped } = this.counts.tally;
-    const { all = 0, ofRequests = 0 } = dropped.get(lost.fault) ?? {};
-    dropped.set(lost.fault, { all: all + 1, ofRequests: ofRequests + Number(lost.message.request !== 0) });
+    dropped.set(lost.fault, (dropped.get(lost.fault) ?? 0) + 1);
     this.tracker.onDrop(lost);
   }
 

@@ -6,7 +6,7 @@ import type { Simulation } from '../../../kernel/simulation';
 import type { World } from '../../../kernel/world';
 import { Diagnosis } from './diagnosis';
 import type { Hop, OpenRequest, OpenRequests } from './open-requests';
-import { downReason, lossReason, refusalReason, ruleAt, transitReason, type Reason } from './reasons';
+import { lossReason, refusalReason, ruleAt, transitReason, type Reason } from './reasons';
 
 /** Of a request that is retried for long, only the latest calls are kept. */
 const MAX_HOPS = 200;
@@ -152,7 +152,7 @@ export class RequestTracker {
     const hop = message.role === 'reply' ? findHop(request, to, message) : undefined;
     if (!hop || hop.endedUs >= 0) return;
     if (isError)
-      hop.reason = this.errorOf(
+      hop.reason ??= this.errorOf(
         message,
         from,
         this.diagnosis.reasonAt(request, from, hop.arrivedUs) ?? this.thisEvent().reason,
@@ -217,9 +217,11 @@ export class RequestTracker {
     if (!sent) request?.hops.push(hop);
   }
 
-  private errorOf({ connection, status }: Message, node: number, known: Reason | null): Reason {
-    if (connection)
-      return this.diagnosis.withPeers(downReason(node, faultOnNode(this.sim.world, node, 'crash', 'kill')));
+  private errorOf({ connection, status, request }: Message, node: number, known: Reason | null): Reason {
+    if (connection) {
+      const fault = faultOnNode(this.sim.world, node, 'crash', 'kill');
+      return this.diagnosis.whyDown(this.open.byNumber.get(request), node, fault);
+    }
     return (
       known ??
       ruleAt(node, 'error', `{me} responded with ${status === 'degraded' ? 'a fallback' : 'an error'}`)

@@ -75,8 +75,8 @@ export interface Tally {
   /** The indices of all invariants that are violated, also since earlier. */
   violated: number[];
   succeeded: number;
-  /** By fault: the messages that it has dropped, and how many of those served a request. */
-  dropped: Map<string, { all: number; ofRequests: number }>;
+  /** By fault: the number of messages that it has dropped. */
+  dropped: Map<string, number>;
 }
 
 export function createTally(values: readonly number[], violated: number[]): Tally {

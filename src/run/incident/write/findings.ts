@@ -5,7 +5,7 @@ import { isHealingAction, type UserAction } from '../actions';
 import { necessaryActions } from '../record/evidence';
 import { fluctuates } from '../record/meters';
 import type { IncidentRecorder, Period } from '../record/recorder';
-import { isDirect, isFailure, type Row } from '../record/tally';
+import { isDirect, isFailure, type LevelRow, type Row } from '../record/tally';
 
 export interface Finding<R extends Row = Row> {
   row: R;
@@ -30,7 +30,7 @@ export interface Incident {
 const MIN_RISE = 0.25;
 
 /** Whether some of a row also comes about by chance, without any action. */
-function isUsual({ setup, actual: { counts } }: IncidentRecorder, row: Row): boolean {
+export function isUsual({ setup, actual: { counts } }: IncidentRecorder, row: Row): boolean {
   if (row.type === 'level')
     return (
       Object.keys(row.reasons).length === 0 &&
@@ -54,6 +54,12 @@ function causesOf(recorder: IncidentRecorder, { comparisons }: Period, row: Row)
   return necessary;
 }
 
+/** Whether a level that has not risen would have fallen to under half without an action. */
+function isKeptHigh({ comparisons }: Period, { topic, base }: LevelRow, { id }: UserAction): boolean {
+  const { actual = 0, without = {} } = comparisons.get(topic) ?? {};
+  return id in without && 2 * (base + without[id]) < base + actual;
+}
+
 export function findingsOf(recorder: IncidentRecorder, periods: readonly Period[]): Finding[] {
   const findings: Finding[] = [];
   for (const [index, period] of periods.entries()) {
@@ -61,7 +67,8 @@ export function findingsOf(recorder: IncidentRecorder, periods: readonly Period[
       if (row.count <= 0) continue;
       if (row.type === 'level' && row.base > 0 && row.count < (1 + MIN_RISE) * row.base + 2) {
         const earlier = findings.findLast((finding) => finding.row.topic === row.topic);
-        if (earlier) findings.push({ ...earlier, row, period: index });
+        if (earlier && !isKeptHigh(period, row, recorder.actions[index]))
+          findings.push({ ...earlier, row, period: index });
         continue;
       }
       const causes = causesOf(recorder, period, row);

@@ -3,8 +3,9 @@ import type { Input } from '../../../kernel/shared/input';
 import type { Signals } from '../../metrics/signals';
 import { withDiagramNames } from '../../narration/as-drawn';
 import type { NarrationPart } from '../../shared/narration-parts';
+import { isHealingAction } from '../actions';
 import type { IncidentBlock, IncidentLine, IncidentLines, IncidentLog } from '../log';
-import { countOf, isChartedFailure, type Finding, type Incident } from './findings';
+import { countOf, isChartedFailure, isUsual, type Finding, type Incident } from './findings';
 import { harmLines } from './harm-lines';
 import { presentFacts } from './present';
 import { reactionLine } from './reaction-line';
@@ -30,10 +31,21 @@ function linesOf(
   const [closing, opening] = [true, false].map((isClosing) =>
     remarks.filter(({ key }) => ['harmless', 'missed'].includes(key) === isClosing),
   );
+  const lines = [...opening, ...failures, ...severe, ...mild.slice(0, room), ...closing, ...chain];
   return {
     failed: countOf(findings.filter(({ row }) => isChartedFailure(row))),
-    lines: [...opening, ...failures, ...severe, ...mild.slice(0, room), ...closing, ...chain],
+    lines: lines.length > MAX_LINES ? lines.filter(({ key }) => key !== 'harmless') : lines,
   };
+}
+
+/** Of two actions, the run without one is the run with only the other. */
+function whyUnattributed({ recorder, periods }: Incident, findings: readonly Finding[]): string {
+  const actions = recorder.actions.slice(0, periods.length);
+  const usual = findings.filter(({ row, period }) => period === 0 || isUsual(recorder, row));
+  if (usual.length === findings.length)
+    return `Also without your ${actions.length > 1 ? 'actions' : 'action'}`;
+  const isEither = usual.length === 0 && actions.length === 2 && !actions.some(isHealingAction);
+  return isEither ? 'Either action alone causes this' : 'Not due to one action alone';
 }
 
 /** @param keys the lab's names for its first keys */
@@ -64,6 +76,9 @@ export function writeLog(incident: Incident, signals: Signals, keys?: readonly s
   return {
     now: presentFacts(incident, signals).map(({ tone, parts }) => ({ tone, parts: named(parts) })),
     blocks,
-    unattributed: withNames(linesOf(incident, unattributed, [])),
+    unattributed: {
+      title: whyUnattributed(incident, unattributed),
+      ...withNames(linesOf(incident, unattributed, [])),
+    },
   };
 }

@@ -67,7 +67,9 @@ function requestFacts(incident: Incident, signals: Signals): PresentFact[] {
     ...(signals.fallback > 0
       ? [fact('warn', say`${formatRatio(signals.fallback / signals.throughput)} of responses are fallbacks`)]
       : []),
-    ...(others.length > 0 ? [fact('warn', say`requests of ${nodeList(others)} fail`)] : []),
+    ...(others.length > 0 && signals.errors === 0
+      ? [fact('warn', say`requests of ${nodeList(others)} fail`)]
+      : []),
   ];
   if (clients.length === 0) return hanging;
   if (clients.every(isSilent)) return [fact('warn', say`no requests are sent`), ...hanging];

@@ -1,9 +1,9 @@
 /** The lines on an action itself: that it was rejected, its outcome, the load that it added, or why it did no harm. */
 import { isFaultName, isHealing, takesDown, type Input } from '../../../kernel/shared/input';
+import { sum } from '../../../kernel/shared/numbers';
 import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import type { SimNode } from '../../../kernel/world';
 import { displayOf, type KindNarration } from '../../../nodes/display/index';
-import { grouped } from '../../../nodes/wording/phrases';
 import { formatLatency, formatRate } from '../../../scenario/text/signal-format';
 import { describeHealing, rejectionReason } from '../../narration/action-words';
 import type { DrawnInput } from '../../narration/as-drawn';
@@ -24,7 +24,7 @@ import { countSince, findOutcome } from '../record/action-result';
 import type { Period } from '../record/recorder';
 import { slowThresholdUs } from '../record/recording';
 import { isChartedFailure, ofType, type Finding, type Incident } from './findings';
-import { actionNoun, joinParts } from './wording';
+import { actionNoun, joinParts, nodeList } from './wording';
 
 interface Subject {
   incident: Incident;
@@ -39,8 +39,6 @@ interface Subject {
   hasHarm: boolean;
 }
 
-/** A spike counts as delivered when this share of its requests is sent. */
-const DELIVERED_SHARE = 0.5;
 /** Most actions take a few round trips. Only a longer wait is news. */
 const PENDING_AFTER_US = US_PER_S / 2;
 
@@ -109,23 +107,17 @@ function loadLine(subject: Subject, isHarmless: boolean): IncidentLine[] {
     return periods.length > 1
       ? [remark('brief', say`The next action came before its load could be measured`)]
       : [];
-  const { before, during } = load;
+  const { sent, without, spanUs, isCharted } = load;
   const factor = Number(input.args[0]);
-  const rates = `from ${formatRate(before)} to ${formatRate(during)} req/s`;
-  if (during === 0 && factor > 0) {
+  if (factor > 1 && sent <= without) {
     const isDown = incident.session.sim.world.nodes.some(({ id, up }) => id === input.target && !up);
-    return [
-      remark(
-        'load',
-        say`No load was added`,
-        say`: ${isDown ? say`${node(input.target)} was down` : 'the clients sent nothing'}`,
-      ),
-    ];
+    const why = isDown ? say`: ${node(input.target)} was down` : [];
+    return [remark('load', say`It added no load`, why)];
   }
-  const isShort = factor > 1 && during < DELIVERED_SHARE * factor * before;
-  const lead = say`The load ${during > before ? 'rose' : 'went'} ${isShort ? 'only ' : ''}${rates}`;
-  const limit = isShort ? ', as each client waits for its response' : '';
-  return [remark('load', lead, say`${limit}${isHarmless ? duringSpike(subject) : ''}`)];
+  const rate = (count: number): string => formatRate((count * US_PER_S) / spanUs);
+  const whose = isCharted || input.isHidden ? '' : say` from ${node(input.target)}`;
+  const lead = say`The load${whose} averaged ${rate(sent)} req/s instead of ${rate(without)}`;
+  return [remark('load', lead, isHarmless ? duringSpike(subject) : [])];
 }
 
 function healingLine(subject: Subject, hasFailures: boolean): IncidentLine[] {
@@ -149,7 +141,7 @@ function afterHealing({ action, periods, otherFailures }: Subject): NarrationPar
     return say`no request failed ${periods.length > 1 ? 'until the next action' : 'afterwards'}`;
   const wereSentBefore = ofType(otherFailures, 'requests').every(({ row }) => row.lastStartUs < action.atUs);
   return wereSentBefore
-    ? say`only requests that were sent before still failed`
+    ? say`only requests sent before the healing still failed`
     : say`requests still failed ${whereCounted(otherFailures)}`;
 }
 
@@ -162,36 +154,50 @@ function whyHarmless(
   { incident, action, input, periods }: Subject,
   target: SimNode | undefined,
 ): NarrationPart[] {
-  const dropped = periods.flatMap(({ tally }) =>
-    action.inputs.flatMap(({ id }) => tally.dropped.get(id) ?? []),
-  );
-  const total = (of: 'all' | 'ofRequests'): number => dropped.reduce((sum, counts) => sum + counts[of], 0);
+  const { session, recorder, visibility } = incident;
+  const { nodes } = session.sim.world;
   const { spare, neededOnly } = target ? wordsOf(incident, target) : {};
-  const isServing =
-    periods[0].tally.succeeded > 0 &&
-    !incident.findings.some(
-      ({ row, period }) => incident.periods[period] === periods[0] && row.type === 'requests',
-    );
+  const [{ tally }] = periods;
+  const isServing = tally.succeeded > 0 && ![...tally.rows.values()].some(({ type }) => type === 'requests');
   if (target && neededOnly !== undefined) return say`: ${node(target.id)} is needed only ${neededOnly}`;
-  const hasPeer = incident.session.sim.world.nodes.some(
-    (one) => one !== target && one.kind === target?.kind && one.up,
-  );
+  const hasPeer = nodes.some((one) => one !== target && one.kind === target?.kind && one.up);
   if (spare !== undefined && isServing && hasPeer) return say`: ${spare}`;
-  if (total('ofRequests') > 0)
-    return say`, though ${grouped(total('ofRequests'))} of their messages got lost`;
-  if (total('all') > 0)
-    return say`; ${countWords(total('all'), 'background message was', 'background messages were')} lost`;
-  const isQuick = ![...periods[0].tally.rows.values()].some(({ type }) => type === 'requests');
-  if (!target && isServing && isQuick && input.action !== 'partition') {
-    const overUs = slowThresholdUs(incident.recorder.actual.counts.baseline.slowestUs.charted);
-    return say`, and none waited over ${formatLatency(overUs / US_PER_MS)}`;
+  const dropped = periods.flatMap((period) =>
+    action.inputs.flatMap(({ id }) => period.tally.dropped.get(id) ?? []),
+  );
+  if (dropped.length > 0) {
+    const count = sum(dropped);
+    const sides = input.drawnSides?.toSorted((a, b) => a.length - b.length);
+    const ids = target ? [target.id] : (sides?.[0] ?? []).filter((id) => visibility.isDrawn(id));
+    const where =
+      ids.length > 0 ? say` ${takesDown(input.action) ? 'to' : 'to or from'} ${nodeList(ids)}` : '';
+    return say`, but ${countWords(count, 'message')}${where} ${count === 1 ? 'was' : 'were'} lost`;
   }
-  if (!target || input.action === 'pause' || incident.session.sim.kindOf(target).isSource) return [];
-  const isFirstFault = incident.recorder.actions.every(
+  if (!target) {
+    const overUs = slowThresholdUs(recorder.actual.counts.baseline.slowestUs.charted);
+    return isServing && input.action !== 'partition'
+      ? say`, and none waited over ${formatLatency(overUs / US_PER_MS)}`
+      : [];
+  }
+  if (input.action === 'pause' || session.sim.kindOf(target).isSource) return [];
+  const isFirstFault = recorder.actions.every(
     ({ atUs, inputs }) =>
       atUs >= action.atUs || inputs.every((one) => one.action === 'spike' || !isFaultName(one.action)),
   );
   return say`: none ${isServing && isFirstFault ? 'needed' : 'got as far as'} ${node(target.id)}`;
+}
+
+/** The work left undone by a node that the fault has taken out or cut off, if no other node of its kind can do it. */
+function missedLines({ incident, periods }: Subject, target: SimNode | undefined): IncidentLine[] {
+  const { nodes } = incident.session.sim.world;
+  return (target ? [target] : periods[0].result.cutOff.map((index) => nodes[index]))
+    .flatMap((gone) => {
+      const { missed } = wordsOf(incident, gone);
+      const isAlone = nodes.every((one) => one === gone || one.kind !== gone.kind || !one.present);
+      const isTold = missed !== undefined && isAlone && incident.visibility.isDrawn(gone.id);
+      return isTold ? remark('missed', say`Without ${node(gone.id)}, ${missed}`) : [];
+    })
+    .slice(0, 1);
 }
 
 function faultLines(subject: Subject, isHarmless: boolean): IncidentLine[] {
@@ -201,10 +207,7 @@ function faultLines(subject: Subject, isHarmless: boolean): IncidentLine[] {
   const target = ids.length === 1 ? world.nodes.find(({ id }) => id === ids[0]) : undefined;
   if (target && model.nodes[target.index].kind.isSource && input.action !== 'isolate')
     return [remark('silent', say`The traffic from ${node(target.id)} stopped`, [], 'warn')];
-  const isAlone = world.nodes.every((one) => one === target || one.kind !== target?.kind || !one.present);
-  const missed = target && isAlone ? wordsOf(incident, target).missed : undefined;
-  const lines =
-    target && missed !== undefined ? [remark('missed', say`Without ${node(target.id)}, ${missed}`)] : [];
+  const lines = missedLines(subject, target);
   if (!isHarmless) return lines;
   if (incident.session.playheadUs - input.atUs < incident.recorder.setup.secondUs)
     return [remark('harmless', say`No effect on requests yet`), ...lines];
@@ -214,7 +217,10 @@ function faultLines(subject: Subject, isHarmless: boolean): IncidentLine[] {
     ({ accomplices, owner }) => owner === null || accomplices.includes(subject.action),
   );
   const lead = say`No request failed${isAccomplice ? ' from it alone' : failures.length > 0 ? ' because of it' : ''}`;
-  return [remark('harmless', lead, subject.hasHarm ? [] : whyHarmless(subject, target)), ...lines];
+  return [
+    remark('harmless', lead, subject.hasHarm || lines.length > 0 ? [] : whyHarmless(subject, target)),
+    ...lines,
+  ];
 }
 
 /** @param own the findings that stand under the action */

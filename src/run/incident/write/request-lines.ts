@@ -15,7 +15,7 @@ type RequestFinding = Finding<RequestRow>;
 
 const MAX_REASONS = 2;
 /** A reason that begins so needs no "because". */
-const PARTICIPLE = /^(sent|queued|held) /;
+const PARTICIPLE = /^sent /;
 
 function sortOf({ row: { outcome } }: RequestFinding): LineMeasure['of'] {
   return outcome === 'slow' || outcome === 'degraded' ? outcome : 'failed';

@@ -23,7 +23,8 @@ export function fillNodes(
 ): NarrationPart[] {
   const name = (indices: readonly number[]): string => {
     const ids = indices.map((index) => `{${model.nodes[index].id}}`);
-    if (ids.length > MAX_NAMED) return `${ids[0]} ${conjunction} ${ids.length - 1} others`;
+    if (ids.length > MAX_NAMED + 1)
+      return conjunction === 'or' ? `one of ${ids.length} nodes` : `${ids.length} nodes`;
     if (ids.length !== 1) return `${ids.slice(0, -1).join(', ')} ${conjunction} ${ids.at(-1) ?? ''}`;
     const { id, kind } = model.nodes[indices[0]];
     const hasRole = !visibility.isDrawn(id) && model.nodes.filter((one) => one.kind === kind).length === 1;
@@ -56,10 +57,11 @@ export function frameOf(
   const accomplice = combined.at(0)?.accomplices.findLast((action) => !isHealingAction(action));
   if (!accomplice || 2 * countOf(combined) <= countOf(findings)) return { interval, atUs, toUs, suffix: [] };
   const { owner } = combined[0];
-  const relation = owner && isHealingAction(owner) ? 'as an after-effect of' : 'in combination with';
+  const noun = actionNoun(accomplice);
   const isNamed = reason.some(({ text, link }) => link && text === accomplice.inputs[0].target);
-  const suffix = isNamed ? [] : say`, ${relation} ${actionNoun(accomplice)}`;
-  return { interval, atUs, toUs, isCombined: true, suffix };
+  const words =
+    owner && isHealingAction(owner) ? say`, as an after-effect of ${noun}` : say`; ${noun} contributed`;
+  return { interval, atUs, toUs, isCombined: true, suffix: isNamed ? [] : words };
 }
 
 const NOUNS: Readonly<Partial<Record<string, string>>> = {
