@@ -28,6 +28,8 @@ export interface Incident {
 
 /** A level that was high already has risen if it has grown by this share. */
 const MIN_RISE = 0.25;
+/** Fewer cases that no action explains may be a rare part of normal operation, which the baseline has missed. */
+const MIN_UNEXPLAINED = 10;
 
 /** Whether some of a row also comes about by chance, without any action. */
 export function isUsual({ setup, actual: { counts } }: IncidentRecorder, row: Row): boolean {
@@ -73,7 +75,8 @@ export function findingsOf(recorder: IncidentRecorder, periods: readonly Period[
       }
       const causes = causesOf(recorder, period, row);
       // With one action, what also happens without it is normal. Of several, each may be enough to cause it.
-      const isUnexplained = index > 0 && isHarm(recorder, row) && !isUsual(recorder, row);
+      const isUnexplained =
+        index > 0 && row.count >= MIN_UNEXPLAINED && isHarm(recorder, row) && !isUsual(recorder, row);
       if (causes.length > 0 || isUnexplained || isAlwaysTold(recorder, row))
         findings.push({ row, period: index, owner: causes.at(-1) ?? null, accomplices: causes.slice(0, -1) });
     }
