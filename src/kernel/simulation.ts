@@ -10,7 +10,6 @@ import { EVENT, eventMeta, KIND_BITS, KIND_MASK, type CallTimer, type NextEvent 
 import type { RunActivity } from './events/activity';
 import { applyEdge, edgesOf, type InputEdge } from './faults/faults';
 import type { Input } from './shared/input';
-import { faultOnLink } from './faults/blame';
 import { dropAtDownNode } from './faults/kill';
 import { bootNode, selfCrash, handlersOf, joinNode, leaveNode, park, type Handlers } from './node/lifecycle';
 import type { LossReason, Message, Named, NodeId, Status } from './network/message';
@@ -55,10 +54,6 @@ export class Simulation {
     | null = null;
   /** Called when a message is put on its link, also one that is then lost. */
   onSend: ((message: Message) => void) | null = null;
-  /** Called with each entry of the trace. */
-  onEntry: ((code: number, node: number, subject: unknown) => void) | null = null;
-  /** Called when a node gives the reason why a request fails there. */
-  onReason: ((node: number, request: number, id: string, text: string) => void) | null = null;
   /**
    * A version counter per node, which grows when anything happens to it. The page uses it to find changed summaries.
    */
@@ -258,7 +253,7 @@ export class Simulation {
 
   private deliver(node: SimNode, message: Message, arg: number): void {
     if (meetsCut(this.world, arg)) {
-      this.drop(message, 'cut', faultOnLink(this.world.links[arg], 'cut'));
+      this.drop(message, 'cut');
       return;
     }
     if (!node.up) {
@@ -274,9 +269,9 @@ export class Simulation {
   }
 
   /** Records a lost message. */
-  drop(message: Message, why: LossReason, fault: string): void {
+  drop(message: Message, why: LossReason): void {
     this.world.links[message.link].dropped++;
-    this.emit(ENTRY.drop, message.link, message.number, { $shared: true, message, why, fault });
+    this.emit(ENTRY.drop, message.link, message.number, { $shared: true, message, why });
   }
 
   private applyNextEdge(): void {
@@ -314,7 +309,6 @@ export class Simulation {
     const { world, recorder } = this;
     if (recorder !== null) writeEntry(recorder, code, world.events, this.cause, world.nowUs, node, subject);
     this.watch.notify(code, node, subject);
-    this.onEntry?.(code, node, subject);
   }
 
   /** Writes a log entry. It is not hashed, so rewording a log message does not change the trace hash. */

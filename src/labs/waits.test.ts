@@ -166,8 +166,6 @@ function waitsIn({ model, sim: { world } }: Session): Map<string, Wait> {
     const named = [...says.matchAll(/\{([^{}|]*)\}/g)].map(([, id]) => id);
     expect(ids, says).toEqual(expect.arrayContaining(named));
     expect(says).not.toMatch(/undefined|NaN|Infinity|\.$/);
-    expect(says, 'in the past tense').not.toMatch(/\b(is|are|has|can|cannot|does|waits?)\b/);
-    expect(says, 'one clause, without running counts').not.toMatch(/[:|]/);
     expect(says.split(' ').length, says).toBeLessThanOrEqual(19);
     if (typeof of !== 'string')
       expect(

@@ -1,16 +1,16 @@
-/** One run, with the incident log that the page shows at its end. */
+/** One run, with the narration that the page shows at its end. */
 import { US_PER_S } from '../kernel/shared/time';
 import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { Sweeper, type SweepRunResult } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
-import { narrate } from '../run/incident/index';
-import { reportOf, type IncidentReport } from '../run/shared/incident-text';
+import { narrate } from '../run/narration/index';
+import { textOf } from '../run/shared/narration-parts';
 import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/model/catalogue';
 import type { SignalScope } from '../scenario/lab/signals';
 
-/** The incident log replays the run from before the first input. A few checkpoints shorten that way. */
+/** The narration replays the moment of the first fault. A few checkpoints shorten that way. */
 const CHECKPOINT_BYTES = 4 * 2 ** 20;
 /** Checkpoints are taken by a clock that runs so much slower than the real one, and so they are rare. */
 const RARER = 100;
@@ -18,7 +18,7 @@ const RARER = 100;
 const STEP_US = 5 * US_PER_S;
 
 /**
- * Makes the first run of a plan. Its log is null when no input has happened.
+ * Makes the first run of a plan. Its line is null when no input has happened.
  * @param events where a recording stands among the events of its last microsecond
  */
 export function narratedRun(
@@ -26,10 +26,10 @@ export function narratedRun(
   plan: SweepPlan,
   events: number,
   scope: SignalScope,
-): SweepRunResult & { incident: IncidentReport | null } {
+): SweepRunResult & { told: string | null } {
   // Without an input there is nothing to tell, so the run stores no past.
   const hasInputs = plan.inputs.length > 0;
-  if (!hasInputs && events === Infinity) return { ...new Sweeper(catalogue, plan).run(0), incident: null };
+  if (!hasInputs && events === Infinity) return { ...new Sweeper(catalogue, plan).run(0), told: null };
   const { untilUs } = plan;
   const session = lightSession(catalogue, plan);
   if (events === Infinity) advanceLightly(session, untilUs);
@@ -39,7 +39,7 @@ export function narratedRun(
   return {
     summary: summarise({ model, sim, spec, playheadUs: untilUs }, plan.lab, plan.inputWords),
     refusals: session.refusals.take().map(({ sentence }) => sentence),
-    incident: narration?.log ? reportOf(narration.log) : null,
+    told: narration && textOf(narration.parts),
   };
 }
 

@@ -1,7 +1,6 @@
 /** `run`: one run, and its summary. */
 import { US_PER_S } from '../kernel/shared/time';
 import { describeOtherVersion, isOfOtherEngine, isSameRun } from '../run/shared/saved-moment';
-import { reportText, type IncidentReport } from '../run/shared/incident-text';
 import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import type { RunSummary } from '../run/metrics/view';
 import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
@@ -32,7 +31,6 @@ export function runSubject(
   result: RunSummary & {
     variant: string | null;
     told: string | null;
-    incident: IncidentReport | null;
     failing?: string;
     signals?: SignalSeries;
   };
@@ -45,7 +43,7 @@ export function runSubject(
   const scope = scopeOfRun(host.catalogue, found, plan);
   // A run with inputs is narrated, and discards its metrics windows when V8 already counts them as old objects.
   if (plan.untilUs > LONG_RUN_US) host.saveMemory?.(plan.inputs.length > 0);
-  const { summary, refusals, incident } = narratedRun(host.catalogue, plan, events, scope);
+  const { summary, refusals, told: text } = narratedRun(host.catalogue, plan, events, scope);
   // An input without an effect is part of the run, as in the page.
   for (const sentence of refusals) host.note(sentence);
   const reached = { us: summary.untilUs, events: summary.events, hash: summary.traceHash };
@@ -63,8 +61,7 @@ export function runSubject(
     result: {
       ...summary,
       variant,
-      told: incident && reportText(incident),
-      incident,
+      told: text,
       ...(failing !== null && { failing }),
       ...(signals && { signals }),
     },

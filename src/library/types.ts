@@ -171,22 +171,10 @@ export interface Summary {
   invariants: { id: string; held: boolean; firstBrokenAtUs: number | null }[];
 }
 
-/** The incident log of a run. Its wording may change in any release. */
-export interface IncidentReport {
-  /** The state at the end: failing requests, work that piles up, and the active faults. */
-  now: string;
-  /** One for each action, the oldest first. `failed` counts the requests that failed because of it. */
-  actions: { atSec: number; title: string; failed: number; lines: string[] }[];
-  /** What no evidence ties to one action, such as the errors that the system has anyway. */
-  unattributed: { title: string; failed: number; lines: string[] };
-}
-
 export interface RunResult extends Summary {
   /** The id of the lab's variant that the settings at the end select; null if they select none, and for a scenario. */
   variant: string | null;
-  /** What each input did; null when none has happened. */
-  incident: IncidentReport | null;
-  /** The same as text, in several lines. */
+  /** What followed from the newest input, in words; null when no input has happened. */
   told: string | null;
   /** Why requests of a scenario fail before any input; missing when none does. */
   failing?: string;

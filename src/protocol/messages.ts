@@ -381,7 +381,6 @@ export type { ShivizLog } from '../run/trace/shiviz';
 export type { MessageLabel, StepSize, NarratedStep } from '../run/shared/narrated-step';
 export type { SweepPlan } from '../run/shared/sweep/sweep-plan';
 export type { PlacedSentence, Narration, NarrationLink, NarrationPart } from '../run/narration/narration';
-export type { IncidentBlock, IncidentLine, IncidentLog } from '../run/incident/log';
 export type { RunSummary } from '../run/metrics/view';
 export type { AwaitedEvent, StopCondition } from '../run/steering/until';
 export type * from '../run/why/types';

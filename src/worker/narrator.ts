@@ -1,7 +1,7 @@
 /** Computes the narration of one run, and reports it only when it has changed. Loaded at the user's first action. */
 import type { Narration } from '../protocol/messages';
 import type { Session } from '../run/session';
-import { narrate } from '../run/incident/index';
+import { narrate } from '../run/narration/index';
 import type { ChartContext } from '../scenario/lab/signals';
 
 export class Narrator {

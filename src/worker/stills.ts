@@ -1,6 +1,6 @@
 /** Produces the stills of an exported video. Each depends only on the run and a time, so exports are reproducible. */
 import type { Requests, Still } from '../protocol/messages';
-import { narrate } from '../run/incident/index';
+import { narrate } from '../run/narration/index';
 import { detailsOf } from '../frames/details';
 import { requireFinite } from './rejected';
 import type { HostedRun } from './hosted-run';

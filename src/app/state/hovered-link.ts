@@ -30,7 +30,6 @@ export function hoverHandlers(at: NarrationLink) {
 /** The *Why?* query for the failed requests to which a narration link refers. */
 export function lostRequestsQuery({
   asked: [fromUs, toUs],
-  request,
 }: Extract<NarrationLink, { asked: unknown }>): WhyQuery {
-  return request === undefined ? { about: 'lost', fromUs, toUs } : { about: 'request', request };
+  return { about: 'lost', fromUs, toUs };
 }

@@ -283,7 +283,7 @@ function beginOnMessage(sim: Simulation, input: InputOf<ActionOn<'message'>>): s
   const [link, number] = input.target.split('#');
   const found = findInFlight(sim, linksOf(sim, link)[0], Number(number));
   if (!found) return `${input.target} is not in flight.`;
-  applyMessageAction(sim, found, input.action, Number(input.args[0] ?? 0), input.id);
+  applyMessageAction(sim, found, input.action, Number(input.args[0] ?? 0));
   return null;
 }
 

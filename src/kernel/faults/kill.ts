@@ -9,7 +9,6 @@ import { DEFAULT_BYTES, putOnLink, forEachInFlight } from '../network/network';
 import type { Simulation } from '../simulation';
 import { UNREACHABLE_US, targetIndex } from '../calls/targets';
 import type { SimNode } from '../world';
-import { faultOnNode } from './blame';
 
 type AttemptRef = Pick<Message, 'type' | 'call' | 'callSlot' | 'attempt' | 'request'>;
 
@@ -52,7 +51,7 @@ function openAttempts({ id, key, open }: Call): number[] {
 
 /** Drops a message that arrives at a node that is down. The caller of a killed process gets a connection error. */
 export function dropAtDownNode(sim: Simulation, node: SimNode, message: Message): void {
-  sim.drop(message, 'down', faultOnNode(sim.world, node.index, 'crash', 'kill'));
+  sim.drop(message, 'down');
   if (!isKilled(node) || message.role === 'note' || message.role === 'reply') return;
   const { sentAtUs, from } = message;
   // Over a link without latency, a caller that retries at once would keep simulated time from advancing.

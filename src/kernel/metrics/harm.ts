@@ -34,7 +34,7 @@ export interface Impact extends Harm {
 const SEVERITY: Readonly<Record<Harm['to'], number>> = { data: 0, users: 1, capacity: 2 };
 const harmsByKind = new WeakMap<AnyNodeKind, readonly Impact[]>();
 
-export function worstFirst(a: Harm, b: Harm): number {
+function worstFirst(a: Harm, b: Harm): number {
   return (
     (a.rank ?? 0) - (b.rank ?? 0) || Number(!a.stays) - Number(!b.stays) || SEVERITY[a.to] - SEVERITY[b.to]
   );

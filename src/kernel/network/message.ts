@@ -129,8 +129,6 @@ export type LossReason = 'cut' | 'down' | 'loss' | 'input';
 export interface LostMessage {
   readonly message: Message;
   readonly why: LossReason;
-  /** [K-F10] The id of the input that has caused the loss; empty for none, as on a link that is lossy by itself. */
-  readonly fault: string;
 }
 
 type Answered<E extends { readonly answer: unknown }> = E extends { readonly status: Good }

@@ -114,7 +114,7 @@ function applyRules(sim: Simulation, link: SimLink, message: Message, baseExtraU
   for (const rule of link.rules) {
     const effect = ruleEffect(sim, link, rule);
     if (effect === 'drop') {
-      sim.drop(message, rule.kind === 'cut' ? 'cut' : 'loss', rule.clip);
+      sim.drop(message, rule.kind === 'cut' ? 'cut' : 'loss');
       return;
     }
     if (effect === 'twice') copies++;
@@ -264,7 +264,6 @@ export function applyMessageAction(
   found: InFlight,
   action: MessageAction,
   byUs: number,
-  inputId: string,
 ): void {
   const { queue, nowUs } = sim.world;
   const { message, handle, arrivesAtUs } = found;
@@ -272,7 +271,7 @@ export function applyMessageAction(
   const effects: Record<MessageAction, () => void> = {
     drop: () => {
       cancelEvent(queue, handle);
-      sim.drop(message, 'input', inputId);
+      sim.drop(message, 'input');
     },
     delay: () => moveEvent(queue, handle, dueUs + byUs),
     deliver: () => moveEvent(queue, handle, nowUs),

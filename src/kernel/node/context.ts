@@ -127,10 +127,6 @@ export class NodeContext implements Context {
     this.endIncoming(message, status);
   }
 
-  giveReason(request: number, id: string, text: string): void {
-    this.sim.onReason?.(this.node.index, request, id, text);
-  }
-
   private endIncoming(message: Message, status: Status): void {
     if (message.role !== 'request') return;
     const { node } = this;

@@ -102,14 +102,6 @@ export interface NodeApi<P extends ParamSpecs> {
   cancelCall(call: number, isSilent?: true): void;
   /** Ends a received request without sending a response. */
   abandon(message: Message, status: 'cancelled' | 'dropped'): void;
-  /**
-   * Records why a request fails here. Call it just before `reply`, `abandon` or `endRequest`, unless the node only
-   * passes on the failure of one of its calls. It changes no event of the run.
-   * @param request its number, as in `Message.request`
-   * @param id the same for all failures of this sort. It ends in `Full` or `Busy` if capacity was lacking
-   * @param text a clause in the past tense that fits many requests. `{me}` is this node: `the queue of {me} was full`
-   */
-  giveReason(request: number, id: string, text: string): void;
   /** Responds to a health check. Omitted fields have the values that a kind without `onProbe` sends. */
   answerProbe(probe: Probe, answer?: Partial<ProbeAnswer>): void;
   /** Starts a logical (end-to-end) request at this traffic source. @returns its number */

@@ -22,7 +22,6 @@ import {
 } from '../events/queue';
 import { lacksField } from '../network/expects';
 import { EVENT } from '../events/events';
-import { faultOnNode } from '../faults/blame';
 import { closeConnections } from '../faults/kill';
 import { markArrived } from '../network/network';
 import { continueScaling, notifyMembers, SCALING_TIMER, scheduleScalingCheck } from '../groups/scaling';
@@ -96,7 +95,7 @@ function stopNode(sim: Simulation, node: SimNode, reason: string): void {
   node.died = reason;
   node.sinceUs = sim.world.nowUs;
   cancelOwnEvents(sim, node);
-  for (const handle of node.parked) dropParked(sim, node, handle);
+  for (const handle of node.parked) dropParked(sim, handle);
   const firstRequestCounter = sim.model.nodeMetrics[node.index].requests;
   metrics.counters[firstRequestCounter + requestOffset('lost')] += node.openRequests + node.openLogical;
   metrics.counters[sim.model.runRequests + requestOffset('lost')] += node.openLogical;
@@ -120,13 +119,13 @@ function stopNode(sim: Simulation, node: SimNode, reason: string): void {
   countLosses(sim, node.index);
 }
 
-function dropParked(sim: Simulation, node: SimNode, handle: EventHandle): void {
+function dropParked(sim: Simulation, handle: EventHandle): void {
   const { queue } = sim.world;
   const slot = slotOf(queue, handle);
   if (slot < 0) return;
   const message = queue.payloads[slot] as Message;
   cancelEvent(queue, handle);
-  sim.drop(message, 'down', faultOnNode(sim.world, node.index, 'crash', 'kill'));
+  sim.drop(message, 'down');
 }
 
 /** Cancels all pending timers, work and calls of the node. Messages to the node stay. */

@@ -10,7 +10,7 @@ export function whyCoordinatorWaits(
 ): Wait | null {
   const { params, members } = context;
   if (params.majority) return null;
-  const says = 'no transaction could commit without the vote of';
+  const says = 'no transaction can commit without the vote of';
   return waitForAbsent(context, members(params.participants), {
     reason: 'voteMissing',
     of: 'requests',
@@ -26,7 +26,7 @@ export function whyParticipantWaits(
   const inDoubt: Wait = {
     reason: 'inDoubt',
     of: timesOut ? 'requests' : { metric: 'blocked' },
-    says: `{${me.id}} had voted yes, and ${params.keepsLocks ? 'held its locks' : 'was in doubt'} without a decision from`,
+    says: `{${me.id}} voted yes, and ${params.keepsLocks ? 'holds its locks' : 'is in doubt'} until it hears from`,
   };
   return (
     (countsOf(state).inDoubt > 0 ? waitForAbsent(context, [params.coordinator], inDoubt) : null) ??
@@ -34,7 +34,7 @@ export function whyParticipantWaits(
       ? {
           reason: 'lockTimeouts',
           of: 'requests',
-          says: `requests at {${me.id}} waited too long for the locks that transactions held`,
+          says: `requests at {${me.id}} wait too long for the locks that transactions hold`,
         }
       : null)
   );

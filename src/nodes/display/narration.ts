@@ -89,7 +89,7 @@ export interface Wait {
   reason: string;
   /** The work that it holds up: client requests, only those that write, or what one of the kind's harm metrics counts. */
   of: 'requests' | 'writes' | { metric: string };
-  /** A clause in the past tense, without running counts. Ids in braces become links: `{c1} had no majority`. */
+  /** A clause in the present tense that can stand alone. Ids in braces become links: `{c1} reaches no majority`. */
   says: string;
 }
 

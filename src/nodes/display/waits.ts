@@ -1,6 +1,6 @@
 /** The common parts of the answers to `whyWaiting`. */
 import type { Wait, WaitContext } from './index';
-import { linked } from '../wording/phrases';
+import { abridged, linked } from '../wording/phrases';
 import type { Lookup } from '../toolkit/traits/looking-up';
 
 /** The context of a node of any kind. */
@@ -8,11 +8,11 @@ export type Surroundings = Omit<WaitContext<unknown, unknown>, 'state' | 'params
 
 const MAX_NAMED = 3;
 
-/** Nodes that give no response, and why: `{l3} and {l4}, which were down`. */
+/** Nodes that give no response, and why: `{l3} and {l4}, which are down`. */
 export function describeAbsent({ nodes }: Surroundings, ids: readonly string[]): string {
   const absent = ids.map((id) => nodes.find((node) => node.id === id));
   const names = ids.length > MAX_NAMED ? `{${ids[0]}}, {${ids[1]}} and others` : linked(ids);
-  const which = `${names}, which ${ids.length === 1 ? 'was' : 'were'}`;
+  const which = `${names}, which ${ids.length === 1 ? 'is' : 'are'}`;
   if (absent.every((node) => !node?.up)) return `${which} down`;
   return `${which} ${absent.every((node) => node?.up && node.pauses > 0) ? 'paused' : 'unreachable'}`;
 }
@@ -46,7 +46,7 @@ export function waitForQuorum(
   if (reached >= needed) return null;
   const lacks = needed === (members.length >> 1) + 1 ? 'majority' : 'quorum';
   const count = reached === 0 ? 'none' : `only ${reached}`;
-  const says = `{${from}} had no ${lacks}, as it reached ${count} of ${members.length} ${noun} and needed ${needed}`;
+  const says = `{${from}} has no ${lacks}: it reaches ${count} of ${members.length} ${noun}${abridged(`, and needs ${needed}`)}`;
   return { reason: 'noQuorum', of, says };
 }
 
@@ -59,7 +59,7 @@ export function waitForLeader(context: Surroundings, quorum: Quorum, leader: str
     waitForAbsent(context, [leader], {
       reason: 'leaderAbsent',
       of: quorum.of,
-      says: `until a timeout, {${context.me.id}} still followed`,
+      says: `until a timeout, {${context.me.id}} still follows`,
     })
   );
 }
@@ -75,9 +75,9 @@ export function waitForList(context: Surroundings, lookup: Lookup | null): Wait 
     says: `{${me.id}} ${says}`,
   });
   if (!instances)
-    return waitForAbsent(context, [at], wait('noList', 'could call nobody without a list from'));
+    return waitForAbsent(context, [at], wait('noList', 'can call nobody until it gets a list from'));
   const isStale = instances.some((id) => !reaches(id));
   if (isStale && !reaches(at))
-    return waitForAbsent(context, [at], wait('registryAbsent', 'could not refresh its stale list from'));
-  return waitForAbsent(context, instances, wait('staleList', 'had a cached list that still named'));
+    return waitForAbsent(context, [at], wait('registryAbsent', 'cannot refresh its stale list from'));
+  return waitForAbsent(context, instances, wait('staleList', 'has a cached list that still names'));
 }

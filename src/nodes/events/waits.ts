@@ -16,7 +16,7 @@ function rebuilding(id: string, of: Wait['of']): Wait {
   return {
     reason: 'rebuilding',
     of,
-    says: `{${id}} was being rebuilt, and applied all events again from the first`,
+    says: `{${id}} is being rebuilt, and applies all events again from the first`,
   };
 }
 
@@ -25,7 +25,7 @@ export function whyBusWaits(context: WaitContext<EventBusState, unknown>): Wait 
   const behind = [...subscriptions].flatMap(([id, { sent, open }]) =>
     sent < log.length || open.size > 0 ? id : [],
   );
-  const says = `{${context.me.id}} kept events for`;
+  const says = `{${context.me.id}} keeps events for`;
   return waitForAbsent(context, behind, { reason: 'subscriberAbsent', of: { metric: 'waiting' }, says });
 }
 
@@ -33,7 +33,7 @@ export function whyProjectionLags(
   context: WaitContext<ProjectionState, { readonly store: string }>,
 ): Wait | null {
   const { me, state, params } = context;
-  const says = `{${me.id}} got no events from`;
+  const says = `{${me.id}} gets no events from`;
   return (
     waitForAbsent(context, [params.store], { reason: 'sourceAbsent', of: LAG, says }) ??
     (state.rebuilding ? rebuilding(me.id, LAG) : null)
@@ -46,7 +46,7 @@ export function whyReadModelLags(
   const { me, state, params, nodes, nowUs } = context;
   const holdsQueries = state.waiting.some(({ deadlineUs }) => deadlineUs === 0 || deadlineUs > nowUs);
   const of = holdsQueries ? 'requests' : LAG;
-  const source = (id: string): Wait => ({ reason: 'sourceAbsent', of, says: `{${id}} got no events from` });
+  const source = (id: string): Wait => ({ reason: 'sourceAbsent', of, says: `{${id}} gets no events from` });
   const bus = nodes.find(({ id }) => id === params.bus);
   const absent =
     waitForAbsent(context, [params.bus], source(me.id)) ??
@@ -58,7 +58,7 @@ export function whyReadModelLags(
     return {
       reason: 'eventLost',
       of,
-      says: `{${me.id}} waited for a lost event, which {${params.bus}} did not deliver again`,
+      says: `{${me.id}} waits for a lost event, which {${params.bus}} does not deliver again`,
     };
   // Events from before the run have a negative time, and no lag.
   const oldestUs = state.queue.at(0)?.events.at(0)?.atUs ?? -1;
@@ -66,7 +66,7 @@ export function whyReadModelLags(
     ? {
         reason: 'applyBacklog',
         of,
-        says: `{${me.id}} worked through a backlog of events, one batch at a time`,
+        says: `{${me.id}} works through a backlog of events, one batch at a time`,
       }
     : null;
 }

@@ -12,9 +12,9 @@ type Params = { readonly locks: string };
 /** What keeps the holder of a lock from using and releasing it; null when nothing does. */
 function describeHolder({ nodes, reaches }: Surroundings, id: string, server: string): string | null {
   const holder = nodes.find((node) => node.id === id);
-  if (!holder?.up) return 'was down';
-  if (holder.pauses > 0 || stateOf(holder, LOCK_CLIENT)?.phase === 'stalled') return 'was paused';
-  return reaches(server, id) ? null : 'was cut off';
+  if (!holder?.up) return 'is down';
+  if (holder.pauses > 0 || stateOf(holder, LOCK_CLIENT)?.phase === 'stalled') return 'is paused';
+  return reaches(server, id) ? null : 'is cut off';
 }
 
 export function waitForLock(context: Surroundings, locks: string, noun: 'lock' | 'lease'): Wait | null {
@@ -26,7 +26,7 @@ export function waitForLock(context: Surroundings, locks: string, noun: 'lock' |
       : waitForAbsent(context, members, {
           reason: 'lockServerAbsent',
           of: 'requests',
-          says: `{${context.me.id}} could not acquire the ${noun} without`,
+          says: `{${context.me.id}} cannot acquire the ${noun} without`,
         });
   if (unreached) return unreached;
 
@@ -37,7 +37,7 @@ export function waitForLock(context: Surroundings, locks: string, noun: 'lock' |
     const trouble = holder === undefined ? null : describeHolder(context, holder, server.id);
     return trouble === null
       ? []
-      : `{${holder ?? ''}} ${trouble} but held the ${noun}, so the others waited for it to expire`;
+      : `{${holder ?? ''}} ${trouble} but holds the ${noun}, so the others wait until it expires`;
   });
   if (blocked.length === 0 || servers.length - blocked.length >= needed) return null;
   return { reason: 'holderAbsent', of: 'requests', says: blocked[0] };

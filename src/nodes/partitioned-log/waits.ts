@@ -14,20 +14,20 @@ export function waitForLeaders(context: Surroundings, id: string, of: Wait['of']
   const leaderless = partitions.flatMap(({ leader }, index) => (leader === '' ? `p${index}` : []));
   if (leaderless.length > 0) {
     const names = leaderless.length > 3 ? 'several partitions' : listed(leaderless);
-    return { reason: 'noInSyncReplica', of, says: `no in-sync replica was left to lead ${names}` };
+    return { reason: 'noInSyncReplica', of, says: `no in-sync replica is left to lead ${names}` };
   }
   const leaders = partitions.map(({ leader }) => leader);
   const wait = waitForAbsent(
     context,
     leaders,
-    { reason: 'leaderAbsent', of, says: 'partitions waited for a new leader in place of' },
+    { reason: 'leaderAbsent', of, says: 'partitions wait for a new leader in place of' },
     id,
   );
   if (!wait || (controller?.up && controller.pauses === 0)) return wait;
   return {
     reason: 'controllerAbsent',
     of,
-    says: `partitions got no new leader without ${describeAbsent(context, [id])}`,
+    says: `partitions get no new leader without ${describeAbsent(context, [id])}`,
   };
 }
 
@@ -40,12 +40,12 @@ export function whyBrokerWaits(context: WaitContext<BrokerState, BrokerContext['
     return {
       reason: 'tooFewInSync',
       of: 'requests',
-      says: `{${me.id}} had fewer than ${params.minInSync} replicas in sync (minInSync)`,
+      says: `{${me.id}} rejects records, because fewer than ${params.minInSync} replicas are in sync (minInSync)`,
     };
   const awaited = led.flatMap(({ inSync, index }) =>
     state.replicas[index].unanswered.length > 0 ? inSync : [],
   );
-  const says = `records at {${me.id}} waited for an ack from`;
+  const says = `records at {${me.id}} wait for an ack from`;
   return (
     waitForAbsent(context, awaited, { reason: 'inSyncReplicaAbsent', of: 'requests', says }) ??
     waitForLeaders(context, params.controller, 'requests')
@@ -59,21 +59,21 @@ export function whyGroupLags(
   const [{ group }, of] = [state.durable, { metric: 'lag' }];
   if (!group) return null;
   if (!members(params.consumers).some((id) => reaches(id)))
-    return { reason: 'noConsumer', of, says: `{${me.id}} reached no consumer` };
+    return { reason: 'noConsumer', of, says: `records pile up, because {${me.id}} reaches no consumer` };
   const restarted = group.abandoned.at(0)?.id;
   if (restarted !== undefined)
     return {
       reason: 'oldSession',
       of,
-      says: `{${restarted}} had restarted as a new member, and the rebalance waited for its old session to end`,
+      says: `{${restarted}} has restarted as a new member, and the rebalance waits for its old session to end`,
     };
-  const says = 'until a rebalance, nobody read the partitions of';
+  const says = 'until a rebalance, nobody reads the partitions of';
   const unread = waitForAbsent(context, group.owners, { reason: 'ownerAbsent', of, says });
   if (unread) return unread;
   if (group.joining && !state.opening && params.rebalance !== 'cooperative')
-    return { reason: 'rebalancing', of, says: 'all consumers stopped reading during the rebalance' };
+    return { reason: 'rebalancing', of, says: 'all consumers stop reading until the rebalance is complete' };
   for (const { id, params: own } of nodes.filter((node) => group.owners.includes(node.id))) {
-    const stuck = { reason: 'resultsAbsent', of, says: `{${id}} could not finish its records without` };
+    const stuck = { reason: 'resultsAbsent', of, says: `{${id}} cannot finish its records without` };
     const wait = waitForAbsent(context, [String(own.results)], stuck, id);
     if (wait) return wait;
   }

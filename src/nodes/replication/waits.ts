@@ -27,7 +27,7 @@ export function blockingReplicas(primary: SeenNode, isFit: (id: string) => boole
 }
 
 function waitForAcks(context: Surroundings, primary: SeenNode, state: Readonly<ReplicaState>): Wait | null {
-  const says = `writes at {${primary.id}} waited for a synchronous ack from`;
+  const says = `writes at {${primary.id}} wait for a synchronous ack from`;
   const absent = blockingReplicas(primary, (id) => context.reaches(id, primary.id));
   if (absent.length > 0)
     return { reason: 'syncReplicaAbsent', of: 'writes', says: `${says} ${describeAbsent(context, absent)}` };
@@ -43,30 +43,31 @@ function waitForFailover(context: Surroundings, replicas: readonly SeenNode[]): 
   const wait = (reason: string, why: string): Wait => ({
     reason,
     of: 'writes',
-    says: `there was no primary, as ${why}`,
+    says: `there is no primary: ${why}`,
   });
   const [{ kind, params }] = replicas;
   const id = kind === REGION && !asksWitness(params) ? '' : String(params.witness);
   if (id === '')
-    return kind === REGION ? null : wait('noWitness', 'no replica could be promoted without a witness');
+    return kind === REGION ? null : wait('noWitness', 'without a witness, no replica is promoted');
   const witness = context.nodes.find((node) => node.id === id);
   const state = witness?.pauses === 0 ? stateOf(witness, FAILOVER_WITNESS) : null;
   if (!witness || !state)
-    return wait('witnessAbsent', `its lease had to come from ${describeAbsent(context, [id])}`);
+    return wait('witnessAbsent', `its lease comes from ${describeAbsent(context, [id])}`);
 
   const answering = replicas.filter((node) => context.reaches(node.id, id)).map((node) => node.id);
   const needed = Number(witness.params.answers);
-  if (state.mode === 'leaderless') return wait('manualFailover', `{${id}} was set to fail over only by hand`);
-  if (answering.length === 0) return wait('tooFewAnswers', `{${id}} reached no replica`);
+  if (state.mode === 'leaderless')
+    return wait('manualFailover', `{${id}} fails over only when it is asked to`);
+  if (answering.length === 0) return wait('tooFewAnswers', `{${id}} reaches no replica`);
   if (answering.length < needed)
     return wait(
       'tooFewAnswers',
-      `{${id}} needed ${counted(needed, 'response')}, in case ${linked(answering)} lacked acknowledged writes`,
+      `{${id}} needs ${counted(needed, 'response')}, because ${linked(answering)} may lack acknowledged writes`,
     );
   const { primary } = state.durable;
   return state.mode === 'watching' && !answering.includes(primary)
-    ? wait('leaseRunning', `{${id}} waited for the lease of {${primary}} to expire`)
-    : wait('promoting', `{${id}} was still promoting a replica`);
+    ? wait('leaseRunning', `{${id}} waits until the lease of {${primary}} expires`)
+    : wait('promoting', `{${id}} is promoting a replica`);
 }
 
 export function waitForPrimary(context: Surroundings, group: string): Wait | null {
@@ -87,20 +88,20 @@ export function whyRegionWaits(context: WaitContext<RegionState, RegionContext['
     return {
       reason: 'standbyTooSmall',
       of: 'requests',
-      says: `{${me.id}} had been a standby, and ran ${state.servers === 0 ? 'none' : 'only some'} of its servers`,
+      says: `{${me.id}} was a standby, and runs ${state.servers === 0 ? 'none' : 'only some'} of its servers`,
     };
   if (hasPrimary(params))
     return (
       waitForPrimary(context, params.group) ??
-      wait('primaryAbsent', `{${me.id}} forwarded writes to the primary`, [state.durable.primary])
+      wait('primaryAbsent', `{${me.id}} forwards writes to the primary`, [state.durable.primary])
     );
   if (params.waitsFor === 'all' && !state.alone && state.held.length > 0)
     return wait(
       'syncReplicaAbsent',
-      `writes at {${me.id}} waited for a synchronous ack from`,
+      `writes at {${me.id}} wait for a synchronous ack from`,
       members(params.group),
     );
   return params.writesAt === 'home'
-    ? wait('homeRegionAbsent', 'some keys could be written only in their home region', members(params.group))
+    ? wait('homeRegionAbsent', 'some keys can be written only in their home region', members(params.group))
     : null;
 }

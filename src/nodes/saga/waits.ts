@@ -22,7 +22,7 @@ const ESCALATED = { metric: 'needPerson' };
 const NO_COMPENSATION: Wait = {
   reason: 'noCompensation',
   of: { metric: 'abandoned' },
-  says: 'failed orders stayed incomplete, as compensation was off',
+  says: 'failed orders stay incomplete, because compensation is off',
 };
 
 /** The step that an escalated saga could not do or undo. */
@@ -35,14 +35,14 @@ function describeEscalation({ params }: Orchestration, saga: Saga): Wait {
   const wait = (reason: string, says: string): Wait => ({
     reason,
     of: ESCALATED,
-    says: `orders were escalated${says}`,
+    says: `orders are escalated${says}`,
   });
   const todo = leftOf(saga, ORDER_SAGA).at(0)?.todo;
   if (todo === 'find out')
-    return wait('stepInDoubt', `, not compensated, as the timed-out step at ${at} might have succeeded`);
+    return wait('stepInDoubt', `, not compensated: the timed-out step at ${at} may have succeeded`);
   return todo === 'do'
-    ? wait('pastPivot', `, as their step at ${at} failed and a booked parcel could not be compensated`)
-    : wait('compensationFailed', `, as their compensation at ${at} failed in every attempt`);
+    ? wait('pastPivot', `: their step at ${at} failed, and a booked parcel cannot be compensated`)
+    : wait('compensationFailed', `, because their compensation at ${at} failed in every attempt`);
 }
 
 function describeRetry({ params }: Orchestration, saga: Saga, step: number): Wait {
@@ -50,13 +50,13 @@ function describeRetry({ params }: Orchestration, saga: Saga, step: number): Wai
   const wait = (reason: string, says: string): Wait => ({
     reason,
     of: { metric: 'underway' },
-    says: `orders waited ${says}`,
+    says: `orders wait ${says}`,
   });
   if (saga.mode === 'compensating')
-    return wait('compensationRetried', `while their compensation at ${at} was retried`);
+    return wait('compensationRetried', `until their compensation at ${at} succeeds`);
   return ORDER_SAGA[step].nature === 'pivot'
-    ? wait('pivotRetried', `for ${at}, as a timed-out step might have succeeded and could not be compensated`)
-    : wait('stepRetried', `while their step at ${at} was retried`);
+    ? wait('pivotRetried', `for ${at}: a timed-out step may have succeeded, and cannot be compensated`)
+    : wait('stepRetried', `while their step at ${at} is retried`);
 }
 
 export function whyOrchestratorWaits(context: Orchestration): Wait | null {
@@ -85,7 +85,7 @@ export function whyEventsWait(context: WaitContext<OutboxState, OutboxParams>): 
     .map(({ news, failures }) => ({ to: receiverOf(params, news), failures }))
     .filter(({ to }) => to !== told);
   const of = { metric: 'outbox' };
-  const says = 'orders were not compensated, but waited for';
+  const says = 'orders are not compensated, but wait for';
   const absent = waitForAbsent(
     context,
     events.map(({ to }) => to),
@@ -97,12 +97,12 @@ export function whyEventsWait(context: WaitContext<OutboxState, OutboxParams>): 
     return {
       reason: 'eventRetried',
       of,
-      says: `orders waited while their events for {${failing.to}} were retried`,
+      says: `orders wait while their events for {${failing.to}} are retried`,
     };
   if (told === undefined) return lately('abandoned') > 0 ? NO_COMPENSATION : null;
   return {
     reason: 'eventEscalated',
     of: ESCALATED,
-    says: `orders were escalated, not compensated, as their events for {${told}} failed in every attempt`,
+    says: `orders are escalated, not compensated: their events for {${told}} failed in every attempt`,
   };
 }

@@ -14,8 +14,8 @@ export function whyRouterWaits(
   const owners = state.map?.ranges.map(({ owner }) => owner) ?? [];
   const directories = asksDirectory(params, state) ? [params.directory] : [];
   return (
-    wait('directoryAbsent', 'every request began with a lookup in', directories) ??
-    wait('shardAbsent', 'no other shard had the keys of', owners)
+    wait('directoryAbsent', 'every request begins with a lookup in', directories) ??
+    wait('shardAbsent', 'no other shard has the keys of', owners)
   );
 }
 
@@ -23,6 +23,6 @@ export function whyRouterWaits(
 export function whyShardWaits(context: WaitContext<ShardState, { readonly planner: string }>): Wait | null {
   const { state, params } = context;
   if (!state.durable.leaving?.closed) return null;
-  const says = 'moving keys stayed closed without the decision of';
+  const says = 'keys that move stay closed until the decision of';
   return waitForAbsent(context, [params.planner], { reason: 'moveUndecided', of: 'requests', says });
 }

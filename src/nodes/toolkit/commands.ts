@@ -69,10 +69,7 @@ export function keepCommand(
   return { token, session, serial, operation };
 }
 
-type Answering = Pick<
-  Context<never, CommandMessages>,
-  'id' | 'nowUs' | 'reply' | 'giveReason' | 'count' | 'observe'
->;
+type Answering = Pick<Context<never, CommandMessages>, 'id' | 'nowUs' | 'reply' | 'count' | 'observe'>;
 
 /** The kind has the metrics `redirects` and `commitLatencyMs`. */
 export function answerCommand(ctx: Answering, open: OpenCommands, token: number, told: Answer): void {
@@ -88,12 +85,6 @@ export function answerCommand(ctx: Answering, open: OpenCommands, token: number,
   }
   const { leader } = told;
   if (told.outcome === 'redirect') ctx.count('redirects');
-  if (told.outcome === 'redirect') {
-    if (leader === '') ctx.giveReason(message.request, 'noLeader', '{me} knew no leader');
-    else ctx.giveReason(message.request, 'notLeader', '{me} was not the leader');
-  } else if (leader === '')
-    ctx.giveReason(message.request, 'leadershipLost', '{me} lost its leadership before it could respond');
-  else ctx.giveReason(message.request, 'resultUnknown', '{me} no longer had the result for that session');
   const status = told.outcome === 'redirect' ? 'rejected' : 'failed';
   ctx.reply(message, status, { ok: false, value: null, index: 0, leader });
 }

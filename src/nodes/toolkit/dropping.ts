@@ -7,18 +7,8 @@ import { slowdownOf, type overloadParams } from './params/overload';
 
 type Dropping = Pick<
   Context<typeof overloadParams>,
-  'id' | 'explain' | 'giveReason' | 'params' | 'nowUs' | 'span' | 'gauge' | 'abandon' | 'reply'
+  'id' | 'explain' | 'params' | 'nowUs' | 'span' | 'gauge' | 'abandon' | 'reply'
 >;
-
-/** Ends a request that is too late. A caller that still waits is told at once. */
-export function endLate(
-  ctx: Pick<Context, 'nowUs' | 'giveReason' | 'abandon' | 'reply'>,
-  message: Message,
-): void {
-  ctx.giveReason(message.request, 'tooLate', 'too little time was left before the deadline at {me}');
-  if (ctx.nowUs >= message.deadlineUs) ctx.abandon(message, 'dropped');
-  else ctx.reply(message, 'dropped');
-}
 
 /** Drops the late requests that would be next. A caller that still waits is told. */
 function dropLate(ctx: Dropping, station: Station): void {
@@ -29,7 +19,8 @@ function dropLate(ctx: Dropping, station: Station): void {
     dequeue(station, newestFirst);
     ctx.explain?.(job.message.request, ...describeLate(ctx, job.message));
     ctx.span('waiting', job.arrivedAtUs, job.message);
-    endLate(ctx, job.message);
+    if (ctx.nowUs >= job.message.deadlineUs) ctx.abandon(job.message, 'dropped');
+    else ctx.reply(job.message, 'dropped');
   }
 }
 

@@ -6,13 +6,11 @@ export const LOOKUP = 'lookup';
 /** Further requests are rejected. */
 const MOST_QUEUED = 1000;
 
-type Processor = Pick<Context, 'work' | 'reply' | 'giveReason'>;
+type Processor = Pick<Context, 'work' | 'reply'>;
 
 export function queueLookup<M extends Message>(ctx: Processor, queue: M[], message: M, us: number): void {
-  if (queue.length >= MOST_QUEUED) {
-    ctx.giveReason(message.request, 'queueFull', 'the queue of {me} was full');
-    ctx.reply(message, 'rejected');
-  } else if (queue.push(message) === 1) ctx.work(LOOKUP, us);
+  if (queue.length >= MOST_QUEUED) ctx.reply(message, 'rejected');
+  else if (queue.push(message) === 1) ctx.work(LOOKUP, us);
 }
 
 /** The work `LOOKUP` has ended. Begins the next one, which takes `us`, and returns the request that is done. */

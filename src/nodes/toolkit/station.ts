@@ -298,22 +298,11 @@ export function describeFull(station: Station): string {
   return `${workers} busy, and ${waiting > 0 ? `its queue of ${waiting} is full` : 'it has no queue'}`;
 }
 
-/** For a request that finds all workers busy, and no place in the queue. */
-export function giveFullReason(
-  ctx: Pick<Context, 'giveReason'>,
-  station: Station,
-  { request }: Message,
-): void {
-  if (waitingCount(station) > 0) ctx.giveReason(request, 'queueFull', 'the queue of {me} was full');
-  else ctx.giveReason(request, 'workersBusy', 'all workers of {me} were busy');
-}
-
 export function rejectAsFull(
-  ctx: Pick<Context, 'id' | 'reply' | 'explain' | 'giveReason'>,
+  ctx: Pick<Context, 'id' | 'reply' | 'explain'>,
   station: Station,
   message: Message,
 ): void {
   ctx.explain?.(message.request, 'rejected', `{${ctx.id}} rejects the request: ${describeFull(station)}.`);
-  giveFullReason(ctx, station, message);
   ctx.reply(message, 'rejected');
 }

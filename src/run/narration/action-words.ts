@@ -121,11 +121,6 @@ function describeCustomAction(model: Model, input: Input): NarrationPart[] {
 
 /** Says that an action had no effect, and why. */
 export function describeRejection(model: Model, { input, reason }: RejectedAction): NarrationPart[] {
-  return say`${nameAction(model, input)} was rejected: ${rejectionReason(model, input, reason)}`;
-}
-
-/** Why an action had no effect, as a clause. */
-export function rejectionReason(model: Model, input: Input, reason: string): string {
   const { target } = input;
   const [kind, custom] = [kindOf(model, input), customActionOf(model, input)];
   const clause = reason.replace(/\.$/, '').replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
@@ -133,7 +128,8 @@ export function rejectionReason(model: Model, input: Input, reason: string): str
   const why = kind && clause.startsWith(`${target} `) ? `it${clause.slice(target.length)}` : clause;
   const canDelegate =
     custom?.namesOthers && kind && displayOf(kind).narration?.leads && /is (down|paused)$/.test(why);
-  return canDelegate ? `${why}. The leader can do this for it` : why;
+  const hint = canDelegate ? '. The leader can do this for it' : '';
+  return say`${nameAction(model, input)} was rejected: ${why}${hint}`;
 }
 
 /** Says which other faults are still active, since they may contribute to the impact. */

@@ -1,5 +1,4 @@
 /** The narration as data: what followed from the user's latest action. Types only. */
-import type { IncidentLog } from '../incident/log';
 import type { Effect } from '../metrics/effect';
 import type { NarrationPart } from '../shared/narration-parts';
 
@@ -8,7 +7,6 @@ export type { NarrationLink, NarrationPart } from '../shared/narration-parts';
 /** What a narration is mainly about. */
 export type NarrationRule =
   | 'lessonStep'
-  | 'incident'
   /** The action had no effect. */
   | 'rejected'
   /** A recent violation; and an older one, or a permanent loss. */
@@ -86,8 +84,6 @@ export interface Narration {
     /** The texts of all facts that hold, in each length. One that is on screen may stay until it has been read. */
     alsoTrue: readonly string[];
   };
-  /** What each action did. A lesson step has none. */
-  log?: IncidentLog;
   rule: NarrationRule;
   tone: NarrationTone;
   /** The number of a request that shows the cause which it names. *Why?* explains that one. */

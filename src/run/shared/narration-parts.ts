@@ -6,8 +6,8 @@ export type NarrationLink =
   | { node: string }
   /** The number of the event at which *Why?* starts. */
   | { event: number }
-  /** The requests that were sent between two times: by the clients in `from`, or else by all. `request` is an example. */
-  | { asked: readonly [fromUs: number, toUs: number]; from?: readonly string[]; request?: number };
+  /** The requests that were sent between two times: by the clients in `from`, or else by all. */
+  | { asked: readonly [fromUs: number, toUs: number]; from?: readonly string[] };
 
 export interface NarrationPart {
   text: string;

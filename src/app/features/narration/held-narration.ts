@@ -49,7 +49,7 @@ export function followNarration(): () => void {
       ? REWINDING
       : (lessonStepNarration(state) ?? runNarration(state));
     const isWithheld = told && useCause.getState().openIn === state.labId;
-    const current = isWithheld ? { ...told, parts: WITHHELD, brief: undefined, log: undefined } : told;
+    const current = isWithheld ? { ...told, parts: WITHHELD, brief: undefined } : told;
     const { held } = useHeldNarration.getState();
     const next = holdNarration(held, current, performance.now(), life === 'running');
     // An equal narration keeps its identity, so that nothing renders again.

@@ -1,6 +1,6 @@
 /**
  * The narration below the diagram, with its buttons. In one or two sentences it introduces the system and suggests a
- * first fault; after that it shows the incident log.
+ * first fault; after that it describes the effect of the user's latest action.
  */
 import { memo, useEffect, type ReactNode } from 'react';
 import type { Narration } from '../../../protocol/messages';
@@ -26,16 +26,15 @@ import { whyNothingToHeal } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { askWhy, replayRequest } from '../../state/why/ask-why';
-import { AllActionsButton } from './all-actions';
 import { BreakButton } from './break-button';
 import { Buttons } from './buttons';
 import { GlossaryTerms } from './glossary-terms';
 import { HealButton } from './heal-button';
 import { followNarration, useHeldNarration } from './held-narration';
+import { lostRequestsQuery } from '../../state/hovered-link';
 import { NoReturnButton } from './no-return-button';
 import styles from './narration-bar.module.css';
 import { StepThroughButton } from './step-buttons';
-import { IncidentLogView } from './incident-log';
 import { StepNarration } from './step-narration';
 import { NarrationText } from './narration-text';
 
@@ -54,7 +53,7 @@ export function NarrationBar() {
   // The replay of a shared link shows its own text.
   const isReplaying = useShare(({ replayingUs }) => replayingUs !== null);
   return (
-    <section className={!step && narration?.log ? styles.logBar : styles.bar} aria-label="What happens">
+    <section className={styles.bar} aria-label="What happens">
       {!step && <LessonSteps />}
       {step ? (
         <StepNarration step={step} />
@@ -129,15 +128,10 @@ function ActionNarration({ narration }: { narration: Narration }) {
     : runNarration && whyHandlerOf(runNarration);
   return (
     <>
-      {narration.log ? (
-        <IncidentLogView log={narration.log} />
-      ) : (
-        <p className={styles.text}>
-          <NarrationText parts={narration.parts} isBad={narration.tone === 'bad'} />
-        </p>
-      )}
+      <p className={classes(styles.text, narration.brief && styles.growing)}>
+        <NarrationText parts={narration.parts} isBad={narration.tone === 'bad'} />
+      </p>
       <Buttons main={<MainButton />}>
-        {narration.log && <AllActionsButton log={narration.log} />}
         {runNarration && <NoReturnButton narration={runNarration} />}
         {onWhy && <Button onClick={onWhy}>Why?</Button>}
         {runNarration && <StepThroughButton input={runNarration.aboutInput} />}
@@ -159,12 +153,17 @@ function MainButton() {
   return isOffered ? <CompareAllButton /> : <BreakButton />;
 }
 
-/** The click handler of *Why?*. It explains the first line that has a case, the latest action first, or else a node. */
-function whyHandlerOf({ log, parts }: Narration): (() => void) | null {
-  const lines = log ? [...log.blocks.toReversed(), log.unattributed].flatMap((block) => block.lines) : [];
-  const { event, request } = lines.find((line) => (line.event ?? line.request) !== undefined) ?? {};
-  if (event !== undefined) return () => void askWhy({ about: 'event', event });
-  if (request !== undefined) return () => void replayRequest(request);
-  const node = parts.flatMap(({ link }) => (link && 'node' in link ? link.node : [])).at(0);
-  return node === undefined ? null : () => void askWhy({ about: 'node', node });
+/**
+ * The click handler of *Why?*. It explains the narration's event, else one of its failed requests (a link with
+ * `asked`), else its first node.
+ */
+function whyHandlerOf({ parts, tone, example }: Narration): (() => void) | null {
+  const links = parts.flatMap(({ link }) => (link ? [link] : []));
+  const event = links.find((link) => 'event' in link);
+  if (event) return () => void askWhy({ about: 'event', event: event.event });
+  if (example !== undefined) return () => void replayRequest(example);
+  const requests = links.find((link) => 'asked' in link);
+  if (requests && tone !== 'good') return () => void askWhy(lostRequestsQuery(requests));
+  const node = links.find((link) => 'node' in link);
+  return node ? () => void askWhy({ about: 'node', node: node.node }) : null;
 }

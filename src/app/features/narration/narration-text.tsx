@@ -19,9 +19,7 @@ export function NarrationText({
   parts: readonly NarrationPart[];
   isBad?: boolean;
 }) {
-  return parts.map((part, i) => (
-    <TextPart key={i} part={part} previous={parts[i - 1]} next={parts[i + 1]} isBad={isBad} />
-  ));
+  return parts.map((part, i) => <TextPart key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
 }
 
 /** Punctuation is rendered with the preceding part, so that it does not wrap to the next line. */
@@ -43,17 +41,7 @@ function PlainText({ text }: { text: string }) {
   );
 }
 
-function TextPart({
-  part,
-  previous,
-  next,
-  isBad,
-}: {
-  part: NarrationPart;
-  previous?: NarrationPart;
-  next?: NarrationPart;
-  isBad: boolean;
-}) {
+function TextPart({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart; isBad: boolean }) {
   const { link, mark } = part;
   const keys = useLab(({ lab }) => lab?.names?.keys);
   const text = withKeyNames(part.text, keys);
@@ -66,10 +54,7 @@ function TextPart({
         {next?.text.match(LEADING_PUNCTUATION)}
       </span>
     );
-  if (!link)
-    return (
-      <PlainText text={(previous?.link ?? previous?.mark) ? text.replace(LEADING_PUNCTUATION, '') : text} />
-    );
+  if (!link) return <PlainText text={text.replace(LEADING_PUNCTUATION, '')} />;
   const isFailedRequests = 'asked' in link;
   const followLink = (): void => {
     if ('node' in link) select({ kind: 'node', id: link.node });

@@ -1,7 +1,6 @@
 /** An ARIA live region through which screen readers announce the narration. */
 import { useEffect, useState } from 'react';
 import { useHeldNarration } from '../../features/narration/held-narration';
-import { announceLog } from '../../features/narration/announce-log';
 import { textOf } from '../../features/narration/hold';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
@@ -13,19 +12,18 @@ function wordingOf(text: string): string {
   return text.replace(/\b\d[\d.,]*/g, '#');
 }
 
-/** The text of the current step, or else of a lesson step. Empty while a replay takes the narration's place. */
+/** The text of the current step, or else the narration. Empty while a replay takes the narration's place. */
 function shownText(): string {
   if (useWhy.getState().replay) return '';
   const { step } = useLab.getState();
   if (step) return [step, step.request?.end].flatMap((one) => (one ? textOf(one) : [])).join(' ');
   const narration = useHeldNarration.getState().held?.narration;
-  return narration && !narration.log ? textOf(narration) : '';
+  return narration ? textOf(narration) : '';
 }
 
 /** Announces the narration once its wording is stable. Of a text that has grown, it announces only the new part. */
 export function LiveRegion() {
   const [text, setText] = useState('');
-  useEffect(() => announceLog(setText), []);
   useEffect(() => {
     let [wording, announced] = ['', ''];
     let timer: ReturnType<typeof setTimeout> | undefined;

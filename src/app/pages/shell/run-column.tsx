@@ -2,7 +2,6 @@
 import { useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
 import { Transport } from '../../features/timeline/transport';
-import { useHeldNarration } from '../../features/narration/held-narration';
 import { ReplaySlot } from '../../features/why/replay-slot';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { ErrorGuard } from '../../state/loading/guard';
@@ -33,8 +32,7 @@ export function RunColumn({ line, banner, charts, hasLesson = true }: RunColumnP
   const hasBaseline = useLab(({ baseline }) => baseline !== null);
   const hasTallCard = hasGuide || hasBaseline || isReplaying || line !== undefined;
   const isStepping = useLab(({ step }) => step !== null);
-  const hasLog = useHeldNarration(({ held }) => held?.narration?.log !== undefined);
-  const hasStepsRow = hasLesson && !hasGuide && !isStepping && !hasLog && line === undefined;
+  const hasStepsRow = hasLesson && !hasGuide && !isStepping && line === undefined;
   const diagram = useRef<HTMLDivElement>(null);
   return (
     <div className={styles.runColumn}>

@@ -114,11 +114,6 @@ export function onItem(ctx: StageContext, state: StageState, message: ItemReques
   if (known === undefined || known.subscription.id !== id) {
     // The item belongs to a subscription that has ended, so it will be sent again.
     if (known === undefined) subscribeTo(ctx, state, message.from, session);
-    ctx.giveReason(
-      message.request,
-      'subscriptionEnded',
-      `the subscription of {me} to {${message.from}} had ended`,
-    );
     ctx.abandon(message, 'dropped');
     return;
   }
@@ -144,7 +139,6 @@ function admit(ctx: StageContext, state: StageState, one: Waiting): void {
   const offered = offerItem(ctx, state, arrived, requested);
   if (ctx.explain) explainOffer(ctx, state, message.request, offered);
   for (const item of offered.evicted) {
-    ctx.giveReason(item.request, 'evicted', 'the buffer of {me} was full, and dropped its oldest items');
     letGo(ctx, state, item);
     confirm(ctx, state, item, 'rejected');
   }
@@ -157,8 +151,6 @@ function admit(ctx: StageContext, state: StageState, one: Waiting): void {
   if (subscription) receive(subscription, number);
   const lost = offered.evicted.length + (offered.outcome === 'dropped' ? 1 : 0);
   if (lost > 0) ctx.count('dropped', lost);
-  if (offered.outcome !== 'accepted')
-    ctx.giveReason(message.request, 'bufferFull', 'the buffer of {me} was full');
   if (offered.outcome === 'rejected') ctx.count('refused');
   for (const item of offered.evicted) noteDiscard(ctx, item.request);
   if (offered.outcome !== 'accepted') noteDiscard(ctx, message.request);

@@ -10,7 +10,7 @@ import type { StageContext, StageState } from './state';
 export function whyWaiting(context: WaitContext<StageState, StageContext['params']>): Wait | null {
   const { me, state, params } = context;
   const of = { metric: 'buffered' };
-  const says = `{${me.id}} could not pass its items on to`;
+  const says = `{${me.id}} cannot pass its items on to`;
   const absent = waitForAbsent(context, [params.downstream], { reason: 'nextStageAbsent', of, says });
   if (absent || state.blocked === 0 || buffered(state.buffer) < params.bound / 2) return absent;
   const next = context.nodes
@@ -20,11 +20,11 @@ export function whyWaiting(context: WaitContext<StageState, StageContext['params
     return {
       reason: 'resendTimeout',
       of,
-      says: `{${me.id}} waited for its resend timeout, as an item to {${params.downstream}} had got lost`,
+      says: `{${me.id}} waits for its resend timeout, since an item to {${params.downstream}} got lost`,
     };
   return {
     reason: 'backpressure',
     of,
-    says: `backpressure from {${params.downstream}} blocked the workers of {${me.id}}`,
+    says: `backpressure from {${params.downstream}} blocks the workers of {${me.id}}`,
   };
 }

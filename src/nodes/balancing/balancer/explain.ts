@@ -73,22 +73,6 @@ export function describePick(
   return ['picked', `${picks}: ${reason}.${panic ? ' Panic mode ignores health.' : skipped}`];
 }
 
-export function giveNoPickReason(
-  ctx: BalancerContext,
-  { message, refusedBy }: Request,
-  someUsable: boolean,
-): void {
-  if (someUsable)
-    ctx.giveReason(
-      message.request,
-      'queueFull',
-      'all servers of {me} were at their limit, with no room to queue',
-    );
-  else if (refusedBy.length > 0)
-    ctx.giveReason(message.request, 'noCallableServer', '{me} had no healthy server left that it could call');
-  else ctx.giveReason(message.request, 'noHealthyServer', '{me} had no healthy server');
-}
-
 export function describeNoPick(
   { id, params }: BalancerContext,
   { line }: BalancerNodeState,

@@ -22,7 +22,7 @@ import { within } from '../../toolkit/traits/timeout';
 import { BALANCER } from '../kinds';
 import type { BalancingMessages } from '../messages';
 import { forgetClients, noteClient } from './affinity';
-import { describeNoPick, describePick, giveNoPickReason } from './explain';
+import { describeNoPick, describePick } from './explain';
 import { chooseGroup, chooserOf, routeFor } from './groups';
 import { takeEndpoints } from './endpoints';
 import {
@@ -151,9 +151,7 @@ function passOn(ctx: BalancerContext, state: BalancerNodeState, request: Request
   if (index < 0) {
     const isQueued = someUsable && waitInLine(ctx, state.line, request);
     ctx.explain?.(message.request, ...describeNoPick(ctx, state, request, { someUsable, isQueued }));
-    if (isQueued) return;
-    giveNoPickReason(ctx, request, someUsable);
-    ctx.reply(message, 'rejected');
+    if (!isQueued) ctx.reply(message, 'rejected');
     return;
   }
   ctx.explain?.(message.request, ...describePick(ctx, state, balancer, index, request));
@@ -209,11 +207,6 @@ function onOutcome(ctx: BalancerContext, state: BalancerNodeState, end: CallEnd)
     return;
   }
   if (end.status === 'cancelled') {
-    ctx.giveReason(
-      request.message.request,
-      'trialLost',
-      `{me} gave up the trial call of its breaker to {${end.to}}`,
-    );
     ctx.abandon(request.message, 'dropped');
     return;
   }

@@ -84,7 +84,6 @@ export function nextInLine(
     if (next === null) continue;
     ctx.span('waiting', next.sinceUs, next.message);
     if (!isLate) return next;
-    ctx.giveReason(next.message.request, 'tooLate', 'the deadline passed in the queue of {me}');
     ctx.abandon(next.message, 'dropped');
   }
   return null;

@@ -14,19 +14,19 @@ export function whyWaiting(context: WaitContext<BalancerNodeState, BalancerConte
   const used = candidates.filter((_, index) => getsRequests(health[index], panic)).map(({ id }) => id);
   if (used.length === 0)
     return candidates.length > 0
-      ? wait('noHealthyServer', `{${me.id}} had no healthy server`)
+      ? wait('noHealthyServer', `{${me.id}} rejects requests, because it counts no server as healthy`)
       : waitForList(context, lookup);
   const absent = used.filter((id) => !reaches(id));
   if (absent.length === 0 || params.breaker) return null;
 
-  const routes = `{${me.id}} still routed to ${absent.length > 2 ? 'dead servers' : linked(absent)}`;
-  if (panic) return wait('panicMode', `${routes}, as too few healthy servers had put it in panic mode`);
-  if (params.probes) return wait('notDetectedYet', `${routes}, until enough health checks had failed`);
+  const routes = `{${me.id}} still routes to ${absent.length > 2 ? 'dead servers' : linked(absent)}`;
+  if (panic) return wait('panicMode', `${routes}: with so few healthy servers it is in panic mode`);
+  if (params.probes) return wait('notDetectedYet', `${routes}, until enough health checks have failed`);
   const prober = nodes.find((node) => node.params.balancer === me.id && 'readinessFailures' in node.params);
   if (prober)
     return reaches(prober.id)
-      ? wait('notDetectedYet', `${routes}, which {${prober.id}} still listed as ready`)
-      : wait('proberAbsent', `${routes}, as the probes came from ${describeAbsent(context, [prober.id])}`);
+      ? wait('notDetectedYet', `${routes}, which {${prober.id}} still lists as ready`)
+      : wait('proberAbsent', `${routes}: the probes come from ${describeAbsent(context, [prober.id])}`);
   if (lookup) return waitForList(context, lookup);
-  return wait('noHealthChecks', `${routes}, as it ran no active health checks`);
+  return wait('noHealthChecks', `${routes}, because it runs no active health checks`);
 }

@@ -260,9 +260,6 @@ function holdUp(ctx: ApplicationContext, state: ApplicationState, id: number, ta
       'gives up',
       `{${ctx.id}} gives up: the lock holder has not filled the cache within ${databaseTimeoutMs} ms.`,
     );
-  const others = task.leads ? (state.flights.get(task.key) ?? []) : [];
-  for (const { request } of task.message ? [task.message, ...others] : [])
-    ctx.giveReason(request, 'lockTimeout', 'the holder of the load lock did not fill the cache in time');
   task.status = 'timedOut';
   end(ctx, state, id, task);
 }

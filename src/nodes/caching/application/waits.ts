@@ -11,6 +11,6 @@ export function whyWaiting({ me, state, nowUs }: WaitContext<ApplicationState, u
       step === 'getFromCache' && heldUpSinceUs >= 0 && nowUs - heldUpSinceUs > LONG_WAIT_US,
   );
   if (!isHeldUp) return null;
-  const says = `reads at {${me.id}} waited for another request, which held the lock to load their key`;
+  const says = `reads at {${me.id}} wait for another request, which holds the lock to load their key`;
   return { reason: 'loadLocked', of: 'requests', says };
 }

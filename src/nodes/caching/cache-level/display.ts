@@ -56,7 +56,7 @@ export const displayed = withDisplay(kind, {
       on && tells !== '' && onNews !== 'ignore'
         ? `entries that missed a change stay stale until they ${ttlMs > 0 ? 'expire' : 'are replaced'}`
         : null,
-    spare: 'the level above sent its requests to another node',
+    spare: 'the level above sends its requests to another node',
   },
   steps: {
     messages: MESSAGE_NAMES,

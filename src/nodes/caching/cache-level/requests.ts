@@ -132,8 +132,6 @@ function askNextLevel(ctx: LevelContext, state: CacheLevelState, pending: Pendin
   const { around, takes, on } = ctx.params;
   const to = memberFor(ctx, state, key, tried) ?? (tried.includes(around) ? '' : around);
   if (to === '') {
-    if (tried.length === 0)
-      ctx.giveReason(message.request, 'noNextLevel', '{me} had no available node at the next level');
     ctx.reply(message, 'failed');
     return;
   }

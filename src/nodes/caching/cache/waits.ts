@@ -19,12 +19,12 @@ export function whyWaiting(context: WaitContext<CacheNodeState, CacheContext['pa
     return waitForAbsent(context, [id], {
       reason: 'databaseAbsent',
       of,
-      says: `{${me.id}} could not flush its writes to`,
+      says: `{${me.id}} cannot flush its writes to`,
     });
 
   if (lately('flushesFailed') === 0)
     return dirty > 2 * flushBatch
-      ? { reason: 'flushBacklog', of, says: `{${me.id}} flushed its backlog one batch at a time` }
+      ? { reason: 'flushBacklog', of, says: `{${me.id}} flushes its backlog one batch at a time` }
       : null;
   const timeoutUs = databaseTimeoutMs * US_PER_MS;
   const batchUs =
@@ -33,11 +33,11 @@ export function whyWaiting(context: WaitContext<CacheNodeState, CacheContext['pa
     ? {
         reason: 'batchTooSlow',
         of,
-        says: `flushes failed, as a full batch could outlast the timeout of ${lasting(timeoutUs)} (databaseTimeoutMs)`,
+        says: `flushes fail, because a full batch can outlast the timeout of ${lasting(timeoutUs)} (databaseTimeoutMs)`,
       }
     : {
         reason: 'flushFailed',
         of,
-        says: `flushes to {${id}} had failed, so {${me.id}} retried their writes`,
+        says: `flushes to {${id}} have failed, so {${me.id}} retries their writes`,
       };
 }

@@ -27,10 +27,7 @@ export function connectionOf(
   if (connection) {
     connection.heardAtUs = ctx.nowUs;
     reportOnline(ctx, connection);
-  } else {
-    ctx.giveReason(asked.request, 'notConnected', '{me} had no connection for the device');
-    ctx.reply(asked, 'rejected');
-  }
+  } else ctx.reply(asked, 'rejected');
   return connection;
 }
 
@@ -74,10 +71,8 @@ export function connectDevice(
   state: GatewayState,
   asked: Asked<ChatMessages, 'connect'>,
 ): void {
-  if (admit(ctx, state, 1) === 0) {
-    ctx.giveReason(asked.request, 'backlogFull', 'the connection backlog of {me} was full');
-    ctx.reply(asked, 'rejected');
-  } else enqueue(ctx, state, { clients: 1, asked });
+  if (admit(ctx, state, 1) === 0) ctx.reply(asked, 'rejected');
+  else enqueue(ctx, state, { clients: 1, asked });
 }
 
 export function connectCrowd(

@@ -47,12 +47,6 @@ function write(ctx: HistoryContext, state: HistoryState, { data }: Work): void {
   const isStored = append(logOf(state, room), epoch, line, ctx.params.fences);
   ctx.count(isStored ? 'stored' : 'fenced');
   if (!isStored) ctx.log(`rejects a write from ${message.from}: room ${room} has a newer owner`);
-  if (!isStored)
-    ctx.giveReason(
-      message.request,
-      'fenced',
-      `{me} had fenced off {${message.from}}, as the room had a newer owner`,
-    );
   ctx.reply(message, isStored ? 'completed' : 'rejected');
 }
 

@@ -16,7 +16,7 @@ export const displayed = withDisplay(kind, {
   }),
   inspect: ({ online }) => ({ devicesOnline: online.size }),
   narration: {
-    missed: 'nobody was notified',
+    missed: 'nobody is notified',
     explains: ({ state }) =>
       state?.isBlind === true ? '{me} no longer knows who is online, so it notifies everybody' : null,
   },

@@ -41,10 +41,8 @@ function onMessage(ctx: ServerContext, state: RoomServerState, message: Received
   }
   const room = state.rooms.get(message.body.room) ?? { tenure: null, waiting: [] };
   state.rooms.set(message.body.room, room);
-  if (room.waiting.length >= MOST_WAITING) {
-    ctx.giveReason(message.request, 'queueFull', 'the queue of a room at {me} was full');
-    ctx.reply(message, 'rejected');
-  } else if (room.waiting.push(message) === 1) goOn(ctx, room);
+  if (room.waiting.length >= MOST_WAITING) ctx.reply(message, 'rejected');
+  else if (room.waiting.push(message) === 1) goOn(ctx, room);
 }
 
 /** Takes the room if need be, answers repeats, and stores the next new message. */

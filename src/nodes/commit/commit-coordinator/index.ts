@@ -31,7 +31,6 @@ import { followNothing, showResult } from '../transaction-machine';
 import { noteArrived, noteSent } from '../hops';
 import { COMMIT_COORDINATOR } from '../kinds';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
-import { linked } from '../../wording/phrases';
 import { completingCount, coordinatorMetrics, isDecided, undecidedCount } from './summary';
 import { coordinatorParams, crashPoints } from './params';
 import type { CoordinatorContext, CoordinatorState, OpenTransaction } from './state';
@@ -245,30 +244,17 @@ function decided(
   if (!alive) return;
   ctx.count(committed ? 'committed' : 'aborted');
   ctx.observe('decisionMs', (ctx.nowUs - beganAtUs) / US_PER_MS);
-  if (!committed && client !== null) ctx.giveReason(client.request, ...abortReason(ctx, one));
   if (!committed) say(ctx, state, `T${transaction} aborted: ${whyAborted(ctx, one)}`, { detail: true });
   if (client !== null) ctx.reply(client, committed ? 'completed' : 'rejected', { transaction });
   one.client = null;
 }
 
-/** The participants that voted no, or else those whose vote is missing. */
-function blockersOf(ctx: CoordinatorContext, { coordination, rules }: OpenTransaction): string[] {
-  const set = coordination.votedNo || ((1 << rules.participants) - 1) & ~coordination.votedYes;
-  return ctx.places(ctx.params.participants).filter((_, i) => (set & (1 << i)) !== 0);
-}
-
-function whyAborted(ctx: CoordinatorContext, one: OpenTransaction): string {
-  const names = blockersOf(ctx, one).join(', ');
-  if (one.coordination.votedNo !== 0) return `${names} voted no`;
-  return names === '' ? 'the participants had already aborted it' : `no vote from ${names}`;
-}
-
-function abortReason(ctx: CoordinatorContext, one: OpenTransaction): [id: string, text: string] {
-  const blockers = blockersOf(ctx, one);
-  if (blockers.length === 0) return ['abortedBefore', 'the participants had aborted before {me} decided'];
-  return one.coordination.votedNo === 0
-    ? ['voteMissing', `{me} aborted without the vote of ${linked(blockers)}`]
-    : ['votedNo', `${linked(blockers)} voted no, so {me} aborted`];
+function whyAborted(ctx: CoordinatorContext, { coordination, rules }: OpenTransaction): string {
+  const places = ctx.places(ctx.params.participants);
+  const those = (set: number): string => places.filter((_, i) => (set & (1 << i)) !== 0).join(', ');
+  if (coordination.votedNo !== 0) return `${those(coordination.votedNo)} voted no`;
+  const silent = ((1 << rules.participants) - 1) & ~coordination.votedYes;
+  return silent === 0 ? 'the participants had already aborted it' : `no vote from ${those(silent)}`;
 }
 
 function noteLogged(ctx: CoordinatorContext, state: CoordinatorState, work: Work): void {

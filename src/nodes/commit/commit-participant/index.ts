@@ -265,8 +265,6 @@ function end(ctx: ParticipantContext, state: ParticipantState, part: Part, commi
       detail: true,
     });
   giveBack(ctx, state, part);
-  if (part.client !== null && !committed)
-    ctx.giveReason(part.client.request, 'aborted', '{me} aborted the transaction');
   if (part.client !== null) ctx.reply(part.client, committed ? 'completed' : 'rejected', { transaction: id });
 }
 

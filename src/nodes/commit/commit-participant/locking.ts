@@ -46,7 +46,5 @@ export function seeOff(ctx: ParticipantContext, state: ParticipantState, who: nu
   state.guests.delete(who);
   release(ctx, state, guest.row, who);
   if (served && ctx.isStepping) ctx.step(sayGranted, { state, row: guest.row });
-  if (!served)
-    ctx.giveReason(guest.message.request, 'lockTimeout', 'the wait for a row lock at {me} timed out');
   ctx.reply(guest.message, served ? 'completed' : 'rejected');
 }

@@ -20,7 +20,7 @@ function awaitsWritesOf(state: PeerReplicaState, site: string): boolean {
 function whyWaiting(context: WaitContext<PeerReplicaState, ReplicaContext['params']>): Wait | null {
   const { me, state, params, members } = context;
   const awaited = members(params.group).filter((site) => awaitsWritesOf(state, site));
-  const says = `{${me.id}} held requests back for the missing writes of`;
+  const says = `{${me.id}} holds requests back until it has the writes of`;
   return waitForAbsent(context, awaited, { reason: 'writesMissing', of: 'requests', says });
 }
 

@@ -67,10 +67,8 @@ function onMessage(
     ctx.count('fetches');
     const members = ctx.places(message.body.name);
     const instances = answerOf(state, ctx.params).filter((id) => members.includes(id));
-    if (state.isWarmingUp) {
-      ctx.giveReason(message.request, 'warmingUp', '{me} was still warming up');
-      ctx.reply(message, 'rejected');
-    } else ctx.reply(message, 'completed', { instances });
+    if (state.isWarmingUp) ctx.reply(message, 'rejected');
+    else ctx.reply(message, 'completed', { instances });
     return;
   }
   if (message.type === 'register' || message.type === 'heartbeat') noteHeard(ctx, from, 'heartbeat');

@@ -84,7 +84,6 @@ export function callService(ctx: GatewayContext, state: GatewayState, exchange: 
   const { message, request, service, user } = exchange;
   // No server of the service is there, so nobody takes the connection.
   if (ctx.members(service).length === 0) {
-    ctx.giveReason(message.request, 'noServer', `{me} had no server for {${service}}`);
     finish(ctx, state, exchange, 'noConnection', ctx.nowUs);
     return;
   }

@@ -170,7 +170,7 @@ function whyWaiting(context: WaitContext<GatewayState, GatewayParams>): Wait | n
     lately('authFailed') > 0 ? params.auth : '',
     lately('policyFailed') > 0 ? params.policy : '',
   ];
-  const says = `{${me.id}} failed closed without`;
+  const says = `{${me.id}} fails closed: it rejects requests without`;
   return waitForAbsent(context, needed, { reason: 'failsClosed', of: 'requests', says });
 }
 

@@ -29,6 +29,6 @@ export const displayed = withDisplay(kind, {
   }),
   pictures: [matrix],
   narration: {
-    missed: 'gateways had to buffer their records',
+    missed: 'gateways buffer their records until it is back',
   },
 });

@@ -81,8 +81,6 @@ function answer(ctx: AuthContext, state: AuthState, message: Task): void {
       'login',
       `{${ctx.id}} ${response.status < 400 ? 'accepts the credentials, and issues a token' : 'does not accept the credentials'}.`,
     );
-    if (response.status >= 400)
-      ctx.giveReason(message.request, 'badCredentials', '{me} did not accept the credentials');
     ctx.reply(message, endOf(response), response);
   } else if (message.type === 'keys') ctx.reply(message, 'completed', { key, revoked: new Map(revoked) });
   else {

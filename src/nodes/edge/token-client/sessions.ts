@@ -193,7 +193,6 @@ function onLogin(
     else {
       if (label !== '') noteExchange(state.exchanges, label, { atUs, request, response: 'no answer' });
       ctx.explain?.(errand.number, 'no token', `The login fails, so {${ctx.id}} cannot send the request.`);
-      if (isGood(status)) ctx.giveReason(errand.number, 'noToken', 'the login of {me} returned no token');
       ctx.endRequest(isGood(status) ? 'failed' : status, atUs);
     }
   }

@@ -61,10 +61,8 @@ function takeCommand(ctx: ServiceContext, state: AggregateServiceState, message:
   if (lane === undefined) {
     state.lanes.set(stream, [task]);
     begin(ctx, state, stream);
-  } else if (state.waiting >= ctx.params.queueCapacity) {
-    ctx.giveReason(message.request, 'queueFull', 'the queue of {me} was full');
-    ctx.reply(message, 'rejected');
-  } else {
+  } else if (state.waiting >= ctx.params.queueCapacity) ctx.reply(message, 'rejected');
+  else {
     lane.push(task);
     ctx.gauge('waiting', ++state.waiting);
   }

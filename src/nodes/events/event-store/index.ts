@@ -75,7 +75,6 @@ function appendEvents(
     `${request.stream}: append rejected, expected version ${expected} but found ${actual}${overlooked === '' ? '' : `; ${overlooked} came first`}`,
     { detail: true },
   );
-  ctx.giveReason(message.request, 'versionConflict', 'the stream at {me} was not at the expected version');
   ctx.reply(message, 'rejected', appended);
 }
 

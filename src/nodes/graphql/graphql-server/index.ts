@@ -27,7 +27,6 @@ function onMessage(ctx: ServerContext, state: ServerState, message: Received<Que
 function giveUp(ctx: ServerContext, state: ServerState, { data }: Timer): void {
   const run = state.runs.get(Number(data));
   if (run) {
-    if (run.message) ctx.giveReason(run.message.request, 'queryTimeout', 'the query timeout at {me} expired');
     end(ctx, state, run, 'failed', 'The server gave up: the request took too long.');
     sendWaiting(ctx, state);
   }

@@ -55,19 +55,10 @@ export function nextRound(ctx: ServerContext, state: ServerState, run: Run): voi
   if (run.message) ctx.span('resolving', sinceUs ?? run.startedAtUs, run.message);
   if (run.plan.refusal !== '') {
     ctx.count('overLimit');
-    if (run.message)
-      ctx.giveReason(run.message.request, 'queryRefused', 'the query was invalid or over a limit of {me}');
     end(ctx, state, run, 'rejected', run.plan.refusal);
   } else if (statements === undefined) answer(ctx, state, run);
-  else if (!startLevel(ctx, state, run, statements)) {
-    if (run.message)
-      ctx.giveReason(
-        run.message.request,
-        'poolExhausted',
-        'too many SQL queries waited for a connection at {me}',
-      );
+  else if (!startLevel(ctx, state, run, statements))
     end(ctx, state, run, 'rejected', 'Too many SQL queries wait for a connection.');
-  }
 }
 
 /**

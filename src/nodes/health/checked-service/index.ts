@@ -44,12 +44,10 @@ function onMessage(ctx: CheckedContext, state: CheckedServiceState, message: Mes
       'stuck',
       `{${ctx.id}} accepts the request, but its process is stuck and will not respond.`,
     );
-    ctx.giveReason(message.request, 'stuck', 'the process of {me} was stuck');
     return;
   }
   if (state.process === 'starting') {
     ctx.explain?.(message.request, 'rejected', `{${ctx.id}} rejects the request: it is still starting.`);
-    ctx.giveReason(message.request, 'starting', '{me} was still starting');
     ctx.reply(message, 'rejected');
     return;
   }
@@ -102,7 +100,6 @@ function askOthers(
   if (hangRatio > 0 && ctx.uniform('hangs') < hangRatio) {
     ctx.count('hung');
     ctx.explain?.(message.request, 'hangs', `The request hangs in {${ctx.id}}, which will not respond.`);
-    ctx.giveReason(message.request, 'hang', 'a handler of {me} hung');
     ctx.abandon(message, 'dropped');
     return;
   }

@@ -11,7 +11,6 @@ import {
 import { explainResponse, noteExchange, TYPED } from '../../toolkit/exchanges';
 import { endOf, httpResponseIn, type HttpMessages } from '../../toolkit/http';
 import { think } from '../../toolkit/traits/users';
-import { reasonOf } from '../../../patterns/edge/index';
 import { get, JOBS, type Done, type NextRequest } from './jobs';
 import type { ClientContext, ClientState, Links, Task } from './state';
 import { tally } from './tally';
@@ -125,7 +124,6 @@ export function onResponse(ctx: ClientContext, state: ClientState, end: Ended<Ht
     );
     ctx.count('unreadable');
     tally(ctx, state, 'error');
-    ctx.giveReason(task.request, 'noEnvelope', '{me} expected an envelope, and the response had none');
     finish(ctx, state, task, 'failed');
     return;
   }
@@ -156,7 +154,6 @@ function onGood(ctx: ClientContext, state: ClientState, done: Done): void {
 function onEntry(ctx: ClientContext, state: ClientState, { task, response }: Done): void {
   const { products, product } = (contentOf(response).links ?? {}) as Partial<Links>;
   if (typeof products !== 'string' || typeof product !== 'string') {
-    ctx.giveReason(task.request, 'noLinks', '{me} found no links at the entry point of the API');
     finish(ctx, state, task, 'failed');
     return;
   }
@@ -180,11 +177,6 @@ function onRefused(ctx: ClientContext, state: ClientState, { label, task, respon
     const why = typeof error === 'string' ? `: ${error.charAt(0).toLowerCase()}${error.slice(1, -1)}` : '';
     state.refusal = `${status}${why}`;
     tally(ctx, state, 'refused');
-    ctx.giveReason(
-      task.request,
-      `status${status}`,
-      `the API responded to {me} with ${status} ${reasonOf(status)}`,
-    );
     finish(ctx, state, task, endOf(response));
   }
 }

@@ -44,7 +44,6 @@ function answer(ctx: StorageContext, state: FencedStorageState, message: Asked<S
       : write(ctx, state, object, message);
   if (!isIn) refuse(ctx, state, request, object);
   const { value, version, highest } = object;
-  if (!isIn) ctx.giveReason(message.request, 'fenced', '{me} had seen a newer fencing token');
   ctx.reply(message, isIn ? 'completed' : 'rejected', { value, version, highest });
 }
 

@@ -105,7 +105,6 @@ function giveUp(ctx: ClientContext, state: LockClientState, { data }: Timer): vo
   state.note = 'timed out waiting for the lock';
   if (index >= 0) {
     const [{ user, startedAtUs }] = state.queue.splice(index, 1);
-    ctx.giveReason(Number(data), 'lockQueue', 'other users of {me} were ahead in the queue for the lock');
     ctx.endRequest('timedOut', startedAtUs);
     rest(ctx, state, user);
   } else finish(ctx, state, 'timedOut');

@@ -55,8 +55,8 @@ export const displayed = withDisplay(kind, {
     params.showsLease ? leaseSummary(state.durable, clockUs) : summary(state, params),
   narration: {
     whileGone,
-    missed: 'nobody could acquire or renew the lock',
-    spare: 'a majority of the lock servers was enough',
+    missed: 'nobody can acquire or renew the lock, so whoever obeys it stops working',
+    spare: 'a majority of the lock servers is enough',
   },
   inspect: ({ station, durable }: LockServiceState, _params, clockUs) => ({
     lastToken: durable.lastToken,

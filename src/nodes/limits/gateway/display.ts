@@ -46,7 +46,7 @@ export const displayed = withDisplay(kind, {
     whyWaiting: (context) => {
       const { me, params, lately } = context;
       if (params.storeDown === 'open' || lately('undecided') === 0) return null;
-      const says = `{${me.id}} failed closed without`;
+      const says = `{${me.id}} fails closed: it rejects requests without`;
       return waitForAbsent(context, [params.store], { reason: 'failsClosed', of: 'requests', says });
     },
     explains: ({ count, params, isGone }) => {

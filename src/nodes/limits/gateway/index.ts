@@ -168,7 +168,6 @@ function carryOut(
   );
   if (!decision.allowed) {
     ctx.count('refused');
-    ctx.giveReason(message.request, 'rateLimit', 'the rate limit at {me} was exceeded');
     ctx.reply(message, 'rejected', { headers });
   } else if (decision.delayUs > 0) {
     ctx.gauge('held', ++state.held);
@@ -197,14 +196,7 @@ function doWithoutStore(ctx: GatewayContext, state: GatewayState, message: Clien
     `{${ctx.id}} gets no count from {${ctx.params.store}}, and fails ${allowed ? 'open: the request passes unchecked' : 'closed: the request gets an error'}.`,
   );
   if (allowed) passOn(ctx, state, { message, headers: {} });
-  else {
-    ctx.giveReason(
-      message.request,
-      'failsClosed',
-      `{me} failed closed without a count from {${ctx.params.store}}`,
-    );
-    ctx.reply(message, 'failed', { headers: {} });
-  }
+  else ctx.reply(message, 'failed', { headers: {} });
 }
 
 /** A request leaves the leaky bucket. */

@@ -37,9 +37,9 @@ export const displayed = withDisplay(kind, {
         ? {
             reason: 'keptInOutbox',
             of: { metric: 'outbox' },
-            says: `{${me.id}} kept accepted orders in its outbox for`,
+            says: `{${me.id}} keeps accepted orders in its outbox for`,
           }
-        : { reason: 'queueAbsent', of: 'requests', says: `{${me.id}} could accept no order without` };
+        : { reason: 'queueAbsent', of: 'requests', says: `{${me.id}} accepts no order without` };
       return waitForAbsent(context, [params.queue], wait);
     },
     explains: ({ state, params, it, isGone, count }) => {

@@ -137,8 +137,6 @@ function end(
   if (rollsBack || !commit(state.durable, change, number, ctx.nowUs)) {
     ctx.count('rolledBack');
     ctx.explain?.(message.request, 'rejected', `{${ctx.id}} rolls the transaction back: nothing is stored.`);
-    if (rollsBack) ctx.giveReason(message.request, 'rolledBack', '{me} rolled the transaction back');
-    else ctx.giveReason(message.request, 'duplicateKey', '{me} already had an order with that key');
     ctx.reply(message, 'rejected');
     return;
   }

@@ -16,10 +16,10 @@ export function whyWaiting(context: WaitContext<OutboxDatabaseState, unknown>): 
     return waitForAbsent(context, ids, {
       reason: 'relayAbsent',
       of,
-      says: 'events stayed in the outbox without',
+      says: 'events stay in the outbox without',
     });
   }
-  const says = `{${relay.id}} could not publish the pending events to`;
+  const says = `{${relay.id}} cannot publish the pending events to`;
   const batch = Number(relay.params.batch);
   return (
     waitForAbsent(context, [String(relay.params.broker)], { reason: 'brokerAbsent', of, says }, relay.id) ??
@@ -27,7 +27,7 @@ export function whyWaiting(context: WaitContext<OutboxDatabaseState, unknown>): 
       ? {
           reason: 'relayBehind',
           of,
-          says: `{${relay.id}} was behind, and published at most ${counted(batch, 'event')} at a time`,
+          says: `{${relay.id}} is behind, and publishes at most ${counted(batch, 'event')} at a time`,
         }
       : null)
   );

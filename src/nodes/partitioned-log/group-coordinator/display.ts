@@ -13,7 +13,7 @@ export const displayed = withDisplay(kind, {
   narration: {
     whyWaiting: whyGroupLags,
     whileGone: withoutCoordinator,
-    missed: 'nobody stored the committed offsets',
+    missed: 'nobody stores the committed offsets',
   },
   steps: {
     messages: MESSAGE_NAMES,

@@ -13,7 +13,7 @@ export const displayed = withDisplay(kind, {
     whyWaiting: whyBrokerWaits,
     replication,
     whileGone: withoutBroker,
-    spare: 'other brokers had replicas',
+    spare: 'other brokers have replicas',
   },
   inspect,
   pictures: [picture],

@@ -103,13 +103,6 @@ export function leads(ctx: { readonly id: string }, state: BrokerState, place: n
   return partitionOf(state, place)?.leader === ctx.id;
 }
 
-const REASONS: Readonly<Record<Refusal['why'], string>> = {
-  notLeader: '{me} was not the leader of the partition',
-  tooFewInSync: '{me} had too few in-sync replicas',
-  gap: '{me} had missed an earlier batch of the producer',
-  outOfRange: 'the offset was out of range at {me}',
-};
-
 export function refuse(
   ctx: BrokerContext,
   state: BrokerState,
@@ -120,6 +113,5 @@ export function refuse(
   const { partition } = message.body;
   const log = state.durable.logs[partition] as PartitionLog | undefined;
   const refusal: Refusal = { why, map: state.map, start: log?.start ?? 0, end: log?.end ?? 0 };
-  ctx.giveReason(message.request, why, REASONS[why]);
   ctx.reply(message, 'rejected', refusal);
 }

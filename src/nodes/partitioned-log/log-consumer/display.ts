@@ -54,7 +54,7 @@ export const displayed = withDisplay(kind, {
   pictures: [picture],
   narration: {
     whileGone: withoutConsumer,
-    spare: 'the rest of the group read its partitions',
+    spare: 'the rest of the group reads its partitions',
     events: [
       {
         metric: 'hangs',

@@ -44,7 +44,7 @@ export const displayed = withDisplay(kind, {
   }),
   pictures: [picture],
   narration: {
-    missed: 'the consumers could not finish any record',
+    missed: 'the consumers cannot finish any record',
   },
   steps: { messages: MESSAGE_NAMES, events: { writing: '{me} finishes a write' } },
 });

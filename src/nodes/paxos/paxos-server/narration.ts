@@ -73,14 +73,14 @@ function whyWaiting(context: WaitContext<PaxosNodeState, unknown>): Wait | null 
   return {
     reason: 'duellingProposers',
     of: 'requests',
-    says: 'proposers duelled, as a higher ballot started before the last one had its votes',
+    says: 'proposers duel: a higher ballot starts before the last one has its votes',
   };
 }
 
 export const narration: KindNarration<PaxosNodeState, PaxosContext['params']> = {
   whyWaiting,
   leads: { mode: 'leader', says: 'is the leader' },
-  spare: 'the other servers still made a quorum',
+  spare: 'the other servers still make a quorum',
   whileGone,
   replication: {
     groupParam: 'group',

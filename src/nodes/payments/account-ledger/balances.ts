@@ -48,10 +48,8 @@ export function serveBalance(
   else if (message.type === 'load') {
     for (const [account, cents] of message.body.balances) balances.set(account, cents);
     ctx.reply(message, 'completed', null);
-  } else if (message.type === 'adjust' && isReadOnly) {
-    ctx.giveReason(message.request, 'readOnly', '{me} was read-only');
-    ctx.reply(message, 'rejected');
-  } else {
+  } else if (message.type === 'adjust' && isReadOnly) ctx.reply(message, 'rejected');
+  else {
     const { account } = message.body;
     const cents = (balances.get(account) ?? 0) + (message.type === 'adjust' ? message.body.cents : 0);
     if (message.type === 'adjust') balances.set(account, cents);

@@ -86,8 +86,6 @@ function transact(ctx: LedgerContext, state: AccountLedgerState, message: Ledger
     else if (answer.receipt !== null) ctx.gauge('keysKept', keys.records.size);
     follow(state.followed, keys, ctx.nowUs);
   }
-  if (answer.receipt === null)
-    ctx.giveReason(message.request, 'keyMismatch', '{me} knew the idempotency key from a different payment');
   ctx.reply(message, answer.receipt === null ? 'rejected' : 'completed', answer);
 }
 

@@ -130,10 +130,6 @@ function isNew(ctx: ServiceContext, state: PaymentServiceState, message: Payment
   const [label, says] =
     KEY_CHECKS[verdict.action === 'process' && ctx.params.keys === 'ledger' ? 'delegate' : verdict.action];
   ctx.explain?.(message.request, label, `{${ctx.id}} ${says}.`);
-  if (verdict.action === 'conflict')
-    ctx.giveReason(message.request, 'keyLocked', 'an unfinished payment held the idempotency key at {me}');
-  else if (verdict.action === 'mismatch')
-    ctx.giveReason(message.request, 'keyMismatch', '{me} knew the idempotency key from a different payment');
   if (verdict.action === 'conflict') answer(ctx, state, message, 409);
   else if (verdict.action === 'mismatch') answer(ctx, state, message, 422);
   else if (verdict.action === 'replay') answerRepeat(ctx, state, message, verdict.response as Receipt | null);
@@ -208,8 +204,6 @@ function answerRepeat(
   const { order, cents } = message.body;
   ctx.count('repeats');
   state.note = `Order ${order} arrived again: ${ctx.params.refusesRepeats ? 'rejected as a duplicate' : 'stored response replayed'}`;
-  if (ctx.params.refusesRepeats)
-    ctx.giveReason(message.request, 'duplicate', '{me} refused payments whose idempotency key it knew');
   if (ctx.params.refusesRepeats) answer(ctx, state, message, 400);
   else answer(ctx, state, message, 200, receipt ?? { $shared: true, number: 0, order, cents });
 }

@@ -52,10 +52,7 @@ const serving = (use: Use) => ({ policies: LEDGER, serving: use, data: use });
 
 export function beginUse(ctx: ServiceContext, use: Use): void {
   if (ctx.params.bills) ctx.call(ctx.params.balances, 'balance', { account: accountOf(use) }, serving(use));
-  else {
-    ctx.giveReason(use.request, 'billingOff', 'billing was switched off at {me}');
-    ctx.reply(use, 'rejected');
-  }
+  else ctx.reply(use, 'rejected');
 }
 
 function adjust(ctx: ServiceContext, use: Use, cents: number): void {
@@ -94,10 +91,8 @@ export function continueUse(ctx: ServiceContext, books: Books, end: Ended<Paymen
   if (!isAnswered(end)) ctx.reply(use, 'failed');
   else if (end.type === 'balance') {
     if (end.answer.cents >= USE_CENTS) adjust(ctx, use, -USE_CENTS);
-    else if (ctx.params.failsSafe && !end.answer.isSound) {
-      ctx.giveReason(use.request, 'failsSafe', '{me} did not trust the balance, and failed safe');
-      ctx.reply(use, 'rejected');
-    } else recharge(ctx, use, before);
+    else if (ctx.params.failsSafe && !end.answer.isSound) ctx.reply(use, 'rejected');
+    else recharge(ctx, use, before);
   } else if (end.type === 'charge') {
     books.set(account, withCharge(ctx, before));
     adjust(ctx, use, RECHARGE_CENTS - USE_CENTS);

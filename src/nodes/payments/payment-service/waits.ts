@@ -4,14 +4,14 @@ import { waitForAbsent } from '../../display/waits';
 
 export function whyWaiting(context: WaitContext<unknown, { readonly ledger: string }>): Wait | null {
   const { me, params, lately } = context;
-  const says = `payments at {${me.id}} waited for`;
+  const says = `payments at {${me.id}} wait for`;
   return (
     waitForAbsent(context, [params.ledger], { reason: 'ledgerAbsent', of: 'requests', says }) ??
     (lately('conflicts') > 0
       ? {
           reason: 'keyLocked',
           of: 'requests',
-          says: `{${me.id}} rejected retries while an unfinished payment held their idempotency key`,
+          says: `{${me.id}} rejects retries while an unfinished payment holds their idempotency key`,
         }
       : null)
   );

@@ -45,8 +45,6 @@ function onStart(ctx: ReplicaContext, state: ReplicaState, isRestart: boolean): 
 function onMessage(ctx: ReplicaContext, state: ReplicaState, message: Received<PbftMessages>): void {
   if (message.role !== 'note') {
     if (message.type !== 'request' || state.role === 'stopped') {
-      if (message.type === 'request')
-        ctx.giveReason(message.request, 'notMember', '{me} was not a member of the cluster');
       ctx.reply(message, 'failed');
       return;
     }

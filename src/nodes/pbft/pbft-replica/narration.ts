@@ -56,12 +56,6 @@ const AS_PRIMARY: Readonly<Partial<Record<Behaviour, string>>> = {
   slow: '{me} proposes just before each view timeout expires, so nobody replaces it',
 };
 
-const FAULTY_PRIMARY: Readonly<Partial<Record<Behaviour, string>>> = {
-  silent: '{me} was the primary, and sent nothing',
-  equivocating: '{me} held each request until it had a second one for the same sequence number',
-  slow: '{me} proposed just before each view timeout expired, so nobody replaced it',
-};
-
 function whyWaiting(context: WaitContext<ReplicaState, unknown>): Wait | null {
   const { me, state, nodes, reaches } = context;
   const { members, view } = state.durable;
@@ -76,7 +70,7 @@ function whyWaiting(context: WaitContext<ReplicaState, unknown>): Wait | null {
   if (signers < needed)
     return wait(
       'noQuorum',
-      `a quorum needed ${counted(needed, 'signature')}, and {${me.id}} could get only ${signers}`,
+      `a request needs ${counted(needed, 'signature')}, and {${me.id}} can get only ${signers}`,
     );
   // The others go on without a replica that is alone in a view change.
   if (state.role === 'changing') {
@@ -85,23 +79,23 @@ function whyWaiting(context: WaitContext<ReplicaState, unknown>): Wait | null {
         members.includes(node.id) && reaches(node.id) && stateOf(node, PBFT_REPLICA)?.role !== 'changing',
     );
     return working.length < needed
-      ? wait('viewChange', 'no request was ordered during the view change')
+      ? wait('viewChange', 'no request is ordered until the view change is complete')
       : null;
   }
   const primary = primaryOf(members, view);
-  const lie = reaches(primary) ? FAULTY_PRIMARY[behaviourOf(primary)] : undefined;
+  const lie = reaches(primary) ? AS_PRIMARY[behaviourOf(primary)] : undefined;
   if (lie !== undefined) return wait('faultyPrimary', lie.replace('{me}', `{${primary}}`));
   return waitForAbsent(
     context,
     [primary],
-    wait('leaderAbsent', 'until a view change, requests waited for the primary'),
+    wait('leaderAbsent', 'until a view change, requests wait for the primary'),
   );
 }
 
 export const narration: KindNarration<ReplicaState> = {
   whyWaiting,
   leads: { mode: 'primary', says: 'is the primary' },
-  spare: 'the other replicas still gave enough signatures',
+  spare: 'the other replicas still give enough signatures',
   whileGone,
   untilBack,
   replication: {

@@ -49,7 +49,6 @@ function passOn(ctx: RouterContext, state: HashRouterState, message: RouterReque
       'rejected',
       `{${ctx.id}} rejects the request: no node is available for key ${key}.`,
     );
-    ctx.giveReason(message.request, 'noNode', '{me} had no available node for the key');
     ctx.reply(message, 'rejected');
     return;
   }

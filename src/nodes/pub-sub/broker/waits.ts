@@ -17,7 +17,7 @@ export function whyWaiting(context: WaitContext<BrokerState, BrokerContext['para
   const absent = waitForAbsent(context, ids, {
     reason: 'subscriberAbsent',
     of,
-    says: `{${me.id}} kept messages for`,
+    says: `{${me.id}} keeps messages for`,
   });
   const slow = behind.find((one) => backlogOf(one) >= MIN_BACKLOG && one.inFlight > 0)?.subscriber;
   if (absent || slow === undefined) return absent;
@@ -25,11 +25,11 @@ export function whyWaiting(context: WaitContext<BrokerState, BrokerContext['para
     ? {
         reason: 'lockstep',
         of,
-        says: 'all subscribers waited for the slowest, as delivery was in lockstep',
+        says: 'all subscribers wait for the slowest, because delivery is in lockstep',
       }
     : {
         reason: 'subscriberBehind',
         of,
-        says: `{${slow}} was behind, and got more messages only as it acknowledged them`,
+        says: `{${slow}} is behind, and gets more messages only as it acknowledges them`,
       };
 }

@@ -76,7 +76,6 @@ function onMessage(ctx: SubscriberContext, state: SubscriberState, message: Rece
   const { id, after, subject } = message.body;
   if (ctx.params.subscription === 'durable' && after > state.received) {
     // The one before it got lost on the way: it will come again, and this one after it.
-    ctx.giveReason(message.request, 'gap', '{me} had missed an earlier message');
     ctx.reply(message, 'rejected');
     return;
   }

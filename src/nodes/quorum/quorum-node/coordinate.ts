@@ -102,11 +102,6 @@ export function rejectUnavailable(ctx: QuorumContext, message: ClientRequest, ne
     'no quorum',
     `{${ctx.id}} rejects the ${message.type}: it needs ${counted(needed, 'replica')}, and has marked too many as down.`,
   );
-  ctx.giveReason(
-    message.request,
-    'tooFewReplicas',
-    `{me} had marked too many replicas as down for a quorum of ${needed}`,
-  );
   ctx.reply(message, 'rejected');
 }
 
@@ -253,17 +248,6 @@ function describeResult(
   return `gets only ${ofNeeded(tally.acks, tally.required, noun)}, so the ${message.type} fails`;
 }
 
-function giveMissReason(ctx: QuorumContext, { message, tally }: Operation): void {
-  const noun = message.type === 'read' ? 'read' : 'write';
-  if (tally.acks < tally.required)
-    ctx.giveReason(
-      message.request,
-      `${noun}Quorum`,
-      `{me} missed its ${noun} quorum of ${counted(tally.required, 'replica')}`,
-    );
-  else ctx.giveReason(message.request, 'repairFailed', 'a blocking read repair by {me} failed');
-}
-
 /** Answers the client, only once. */
 export function tell(
   ctx: QuorumContext,
@@ -280,7 +264,6 @@ export function tell(
     isReached ? 'quorum' : 'no quorum',
     `{${ctx.id}} ${describeResult(ctx, operation, isReached)}.`,
   );
-  if (!isReached) giveMissReason(ctx, operation);
   ctx.reply(operation.message, status, body && answerFor(operation.message, body));
 }
 

@@ -11,7 +11,7 @@ export const displayed = withDisplay(kind, {
   narration: {
     whyWaiting,
     replication,
-    spare: 'enough replicas were left',
+    spare: 'enough replicas are left',
     explains,
   },
   steps: {

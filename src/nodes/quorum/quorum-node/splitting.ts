@@ -82,11 +82,6 @@ export function turnedAway(ctx: QuorumContext, state: QuorumNodeState, message: 
       `{${ctx.id}} has detected a partition, and serves the read from its own replica.`,
     );
     const versions = localVersions(ctx, state, key);
-    ctx.giveReason(
-      message.request,
-      'localRead',
-      '{me} had detected a partition, and read only its own replica',
-    );
     ctx.reply(message, 'degraded', answerFor(message, { versions, maybeOld: true }));
   } else {
     ctx.count('refusedSplit');
@@ -95,9 +90,6 @@ export function turnedAway(ctx: QuorumContext, state: QuorumNodeState, message: 
       'rejected',
       `{${ctx.id}} cannot reach enough of its peers, and rejects the ${message.type} to stay consistent.`,
     );
-    if (ctx.params.whenSplit === 'stop')
-      ctx.giveReason(message.request, 'partitioned', '{me} could not reach every replica');
-    else ctx.giveReason(message.request, 'noMajority', '{me} could not reach a majority of the replicas');
     ctx.reply(message, 'rejected');
   }
   return true;

@@ -101,10 +101,7 @@ export function explains({
     return '{me} reaches no other replica, and responds from its own';
   const rejection = state && count('refusedSplit') > 0 ? rejectionBySide('me', state, params) : null;
   const wait = rejection ?? (state && !isGone && it !== me ? waitForDisk('me', state, params) : null);
-  if (rejection)
-    return `{me} ${params.whenSplit === 'stop' ? 'cannot reach every replica' : 'has no majority'}, so it rejects ${rejection.of === 'writes' ? 'writes' : 'requests'}`;
-  if (wait)
-    return `{me} is overloaded: it writes one value at a time, in ${params.writeTimeMs} ms (writeTimeMs)`;
+  if (wait) return wait.says;
   if (!isGone || state?.split !== null || state.silent.size !== 1 || !state.silent.has(it)) return null;
   const n = replicaCount(state, params);
   const { read, write } = needsOf(params, n);

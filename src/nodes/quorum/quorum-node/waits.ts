@@ -9,14 +9,14 @@ export function rejectionBySide(me: string, state: QuorumNodeState, params: Quor
   const taken = takenNow(state, params);
   if (taken === 'all') return null;
   const of = taken === 'staleReads' ? 'writes' : 'requests';
-  const why = params.whenSplit === 'stop' ? 'could not reach every replica' : 'had no majority';
-  return { reason: 'partitioned', of, says: `{${me}} ${why}, so it rejected ${of}` };
+  const why = params.whenSplit === 'stop' ? 'cannot reach every replica' : 'has no majority';
+  return { reason: 'partitioned', of, says: `{${me}} ${why}, so it rejects ${of}` };
 }
 
 /** Null while a write gets through the queue of the disk before its coordinator times out. */
 export function waitForDisk(me: string, { disk }: QuorumNodeState, params: QuorumParams): Wait | null {
   if (disk.queue.length * params.writeTimeMs <= params.replicaTimeoutMs) return null;
-  const says = `{${me}} was overloaded, as it wrote one value at a time, in ${params.writeTimeMs} ms (writeTimeMs)`;
+  const says = `{${me}} is overloaded: it writes one value at a time, in ${params.writeTimeMs} ms (writeTimeMs)`;
   return { reason: 'diskBacklog', of: 'writes', says };
 }
 
@@ -32,7 +32,7 @@ function waitForReplicas(context: WaitContext<QuorumNodeState, QuorumParams>): W
   if (left >= Math.max(read, write) || (params.countsReached && state.split)) return null;
   const [of, noun, needed] =
     left < read ? (['requests', 'read', read] as const) : (['writes', 'write', write] as const);
-  const says = `${noun}s missed their quorum of ${needed} without`;
+  const says = `${noun}s miss their quorum of ${needed} without`;
   return waitForAbsent(context, members, { reason: 'noQuorum', of, says });
 }
 

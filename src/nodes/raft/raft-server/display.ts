@@ -19,7 +19,7 @@ export const displayed = withDisplay(kind, {
   narration: {
     whyWaiting,
     replication,
-    spare: 'a majority of the servers was enough',
+    spare: 'a majority of the servers is enough',
     leads: { mode: 'leader', says: 'is the leader' },
     events: [
       { metric: 'overwritten', one: 'log entry was overwritten', many: 'log entries were overwritten' },

@@ -26,19 +26,19 @@ function waitForElection(
     return {
       reason: 'timeoutsTooShort',
       of,
-      says: 'elections failed, as the election timeout expired before the votes arrived',
+      says: 'elections fail, because the election timeout expires before the votes arrive',
     };
   if (minUs === maxUs)
     return {
       reason: 'timeoutsEqual',
       of,
-      says: `votes split, as all servers had the same election timeout, ${lasting(minUs)}`,
+      says: `votes split, because all servers have the same election timeout, ${lasting(minUs)}`,
     };
   if (maxUs - minUs < tripUs)
     return {
       reason: 'timeoutsNarrow',
       of,
-      says: 'votes split, as the election timeouts differed by less than a round trip',
+      says: 'votes split, because the election timeouts differ by less than a round trip',
     };
   return null;
 }

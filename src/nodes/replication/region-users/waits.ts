@@ -14,14 +14,14 @@ export function whyWaiting(context: WaitContext<RegionUsersState, { readonly nam
   const wait = (reason: string, why: string): Wait => ({
     reason,
     of: 'requests',
-    says: `users still went to {${lost}}${why}`,
+    says: `users still go to {${lost}}${why}`,
   });
   const record = reaches(names.id) ? stateOf(names, NAME_SERVICE) : null;
   if (!record)
-    return wait('dnsAbsent', `, as a new address had to come from ${describeAbsent(context, [names.id])}`);
+    return wait('dnsAbsent', `: a new address must come from ${describeAbsent(context, [names.id])}`);
   if (!isOffered(record, lost))
-    return wait('addressCached', ', until the TTL of their cached address expired');
+    return wait('addressCached', ', until the TTL of their cached address expires');
   return isHealthy(record, lost)
-    ? wait('notDetectedYet', `, which {${names.id}} counted as healthy`)
-    : wait('standbyNotReady', `, as {${names.id}} had no ready standby to fail over to`);
+    ? wait('notDetectedYet', `, which {${names.id}} counts as healthy`)
+    : wait('standbyNotReady', `: {${names.id}} fails over only when a standby is ready`);
 }

@@ -45,13 +45,6 @@ export function accept(ctx: RegionContext, state: RegionState, message: ClientRe
     'rejected',
     `{${ctx.id}} rejects the request: ${servers > 0 ? 'its servers are busy and its queue is full' : 'it runs no servers'}.`,
   );
-  turnAway(ctx, state, message);
-}
-
-function turnAway(ctx: RegionContext, state: RegionState, message: ClientRequest): void {
-  if (state.servers > 0)
-    ctx.giveReason(message.request, 'serversBusy', 'all servers of {me} were busy, and their queue was full');
-  else ctx.giveReason(message.request, 'noServers', '{me} ran no servers');
   refuse(ctx, state, message);
 }
 
@@ -99,7 +92,7 @@ export function resize(ctx: RegionContext, state: RegionState): void {
   // Without servers, nobody would ever take the waiting requests.
   if (state.servers === 0)
     for (let job = dequeue(state.front, false); job; job = dequeue(state.front, false))
-      turnAway(ctx, state, job.message);
+      refuse(ctx, state, job.message);
   ctx.stateChanged();
 }
 

@@ -115,7 +115,7 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
 
 export const narration: KindNarration<RegionState, RegionContext['params']> = {
   whyWaiting: whyRegionWaits,
-  spare: 'the other region served the users',
+  spare: 'the other region serves the users',
   leads: { mode: 'primary', says: 'accepts the writes' },
   answers: { fenced: '{me} stopped accepting writes' },
   explains: ({ state, count }) => {

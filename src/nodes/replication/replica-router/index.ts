@@ -96,7 +96,6 @@ function pass(ctx: RouterContext, state: ReplicaRouterState, sent: Sent): void {
       `{${ctx.id}} knows no primary, so it rejects the ${message.type}.`,
     );
     findPrimary(ctx, state);
-    ctx.giveReason(message.request, 'noPrimary', '{me} knew no primary');
     end(ctx, state, message, 'rejected', null);
     return;
   }

@@ -12,7 +12,7 @@ export const displayed = withDisplay(kind, {
   summary,
   narration: {
     whyWaiting: (context) => waitForPrimary(context, context.params.group),
-    spare: 'another replica did its work',
+    spare: 'another replica does its work',
     replication: { groupParam: 'group', lagOf: lagBehindPrimary },
     whileGone: describeBlockedWrites,
     atRisk: ({ state, it, isGone, alsoGone }) => {

@@ -6,10 +6,9 @@ import { createProgress } from '../../../patterns/replication/index';
 import { STORING } from '../../wording/step-words';
 import { spanCalled, workerPool } from '../../toolkit/traits/worker-pool';
 import type { ClientRequest, ReplicationMessages, WitnessRequest } from '../messages';
-import { giveFullReason } from '../../toolkit/station';
 import { APPLYING, hearOfCopy, noteApplied, noteFlushed, takeRecords } from './copying';
 import { endLease, extendLease, lead, obeyWitness, openWhenReady, renew, WARMING_UP } from './leading';
-import { answerRead, giveUpWaiting, refuse, refuseWrite, settle, takesWrites, takeWrite } from './serving';
+import { answerRead, giveUpWaiting, refuse, settle, takesWrites, takeWrite } from './serving';
 import {
   createState,
   emptyDisk,
@@ -63,11 +62,8 @@ export function onMessage(
   else if (message.type === 'vouch' && message.role === 'control') vouch(ctx, state, message);
   else if (isFromWitness(message)) obeyWitness(ctx, state, message);
   else if (message.type === 'read' || (message.type === 'write' && takesWrites(ctx, state))) {
-    if (pool.offer(ctx, state, message)) return;
-    giveFullReason(ctx, state.station, message);
-    refuse(ctx, state, message);
-  } else if (message.type === 'write') refuseWrite(ctx, state, message);
-  else refuse(ctx, state, message);
+    if (!pool.offer(ctx, state, message)) refuse(ctx, state, message);
+  } else refuse(ctx, state, message);
 }
 
 export function isFromWitness(message: Received<ReplicationMessages>): message is WitnessRequest {

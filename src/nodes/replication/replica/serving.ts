@@ -38,14 +38,6 @@ export function takesWrites(ctx: ReplicaContext, state: ReplicaState): boolean {
   return state.role === 'primary' && holdsLease(ctx, state);
 }
 
-export function refuseWrite(ctx: ReplicaContext, state: ReplicaState, message: Message): void {
-  if (state.role === 'replica') ctx.giveReason(message.request, 'readOnly', '{me} was a read-only replica');
-  else if (state.role === 'warmingUp')
-    ctx.giveReason(message.request, 'warmingUp', '{me} was still warming up as the new primary');
-  else ctx.giveReason(message.request, 'noLease', '{me} held no lease as the primary');
-  refuse(ctx, state, message);
-}
-
 /** Reads the rows as they are here, unless the reader has seen more. */
 export function answerRead(
   ctx: ReplicaContext,
@@ -61,7 +53,6 @@ export function answerRead(
       'behind',
       `{${ctx.id}} has not applied this client’s last write yet, so it rejects the read.`,
     );
-    ctx.giveReason(message.request, 'replicaBehind', '{me} had not yet applied the last write of the client');
     refuse(ctx, state, message);
     return;
   }
@@ -88,7 +79,7 @@ export function takeWrite(
 ): void {
   if (!takesWrites(ctx, state)) {
     ctx.explain?.(message.request, 'rejected', describeRejection(ctx, state));
-    refuseWrite(ctx, state, message);
+    refuse(ctx, state, message);
     return;
   }
   const { store, term } = state.durable;
@@ -164,11 +155,6 @@ export function failWaiting(ctx: ReplicaContext, state: ReplicaState): void {
       message.request,
       'in doubt',
       `{${ctx.id}} stops being the primary before the write is replicated.`,
-    );
-    ctx.giveReason(
-      message.request,
-      'deposed',
-      '{me} stopped being the primary before replication had finished',
     );
     refuse(ctx, state, message, 'failed');
   }

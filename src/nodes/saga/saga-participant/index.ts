@@ -19,7 +19,7 @@ import {
   type Command,
   type Performed,
 } from '../../../patterns/saga/index';
-import { createStation, giveFullReason } from '../../toolkit/station';
+import { createStation } from '../../toolkit/station';
 import { spanCalled, workerPool } from '../../toolkit/traits/worker-pool';
 import { timeout } from '../../toolkit/traits/timeout';
 import type { OrderRequest, SagaMessages, SagaReport } from '../messages';
@@ -44,10 +44,7 @@ function onMessage(ctx: ParticipantContext, state: ParticipantState, message: Re
     arrivalTimes(ctx).set(message.request, ctx.nowUs);
   if (ctx.isStepping) ctx.step(sayArrived, { message, fits });
   // A refusal would mean that the order is rejected, but it has not even been checked.
-  if (!fits) {
-    giveFullReason(ctx, state.station, message);
-    ctx.reply(message, 'failed');
-  }
+  if (!fits) ctx.reply(message, 'failed');
 }
 
 const pool = workerPool([], serve, { work: 'step', spans: spanCalled() });
@@ -77,7 +74,6 @@ function begin(ctx: ParticipantContext, state: ParticipantState, message: OrderR
   const isNew = !state.durable.books.holdings.has(told.saga);
   const { answer } = book(ctx, state, told, null);
   if (isNew) ctx.count('sagasBegun');
-  if (answer !== 'done') ctx.giveReason(message.request, 'declined', '{me} declined the order');
   ctx.reply(message, answer === 'done' ? 'completed' : 'rejected');
 }
 
@@ -91,7 +87,6 @@ function carryOut(
   if (fails(ctx, told)) {
     ctx.count('failures');
     ctx.step(sayFails, told);
-    ctx.giveReason(message.request, 'error', '{me} had an internal error');
     ctx.reply(message, 'failed');
     return;
   }

@@ -10,7 +10,6 @@ import {
   createStation,
   dequeue,
   enqueue,
-  giveFullReason,
   release,
   showLoad,
   waitingCount,
@@ -175,10 +174,7 @@ function acceptRequest(
   const worker = assign(station, job, ctx.nowUs);
   if (worker >= 0) serve(ctx, job, worker);
   else if (waitingCount(station) < ctx.params.queueCapacity) enqueue(station, job);
-  else {
-    giveFullReason(ctx, station, message);
-    ctx.reply(message, 'rejected');
-  }
+  else ctx.reply(message, 'rejected');
   showLoad(ctx, station);
 }
 

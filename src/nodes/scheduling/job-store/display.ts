@@ -37,6 +37,6 @@ export const displayed = withDisplay(kind, {
     ),
   }),
   narration: {
-    missed: 'the leader could not record a launch, so it launched nothing new',
+    missed: 'the leader cannot record a launch, so it launches nothing new',
   },
 });

@@ -38,7 +38,7 @@ export const displayed = withDisplay(kind, {
     whileGoneTells: ['staleReads', 'missed'],
     whenBack,
     explains,
-    spare: 'another scheduler launched the jobs',
+    spare: 'another scheduler launches the jobs',
     leads: { mode: 'holding', says: 'is leader' },
   },
   steps: {

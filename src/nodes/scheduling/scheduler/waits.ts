@@ -10,7 +10,7 @@ export function whyWaiting(context: WaitContext<SchedulerState, SchedulerContext
   const { me, state, params, nodes } = context;
   const of = { metric: 'launchesFailed' };
   if (state.leasing.lease.mode === 'holding') {
-    const says = `{${me.id}} could not launch runs without`;
+    const says = `{${me.id}} cannot launch runs without`;
     return waitForAbsent(context, [params.store, params.queue], { reason: 'cannotLaunch', of, says });
   }
   const isLed = nodes.some(

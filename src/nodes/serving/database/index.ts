@@ -90,7 +90,6 @@ function read(ctx: DatabaseContext, state: DatabaseState, message: Asked<StoreMe
 function write(ctx: DatabaseContext, state: DatabaseState, message: WriteRequest): void {
   const { writeFailureRatio } = ctx.params;
   if (writeFailureRatio > 0 && ctx.uniform('writeFailures') < writeFailureRatio) {
-    ctx.giveReason(message.request, 'writeError', '{me} had a write error');
     ctx.reply(message, 'failed');
     return;
   }
@@ -102,7 +101,6 @@ function write(ctx: DatabaseContext, state: DatabaseState, message: WriteRequest
       'rejected',
       `{${ctx.id}} rejects the write: the row has changed since it was read.`,
     );
-    ctx.giveReason(message.request, 'writeConflict', 'the row at {me} had changed since it was read');
     ctx.reply(message, 'rejected', outdated);
     return;
   }

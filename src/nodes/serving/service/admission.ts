@@ -5,7 +5,6 @@ import { timeUs } from '../../toolkit/params/distribution';
 import {
   assign,
   enqueue,
-  giveFullReason,
   removeWaiting,
   showBusy,
   takeOut,
@@ -36,10 +35,6 @@ export function onRequest(ctx: ServiceContext, state: ServiceState, message: Mes
 
 function reject(ctx: ServiceContext, state: ServiceState, message: Message): void {
   ctx.explain?.(message.request, ...describeRejection(ctx, state));
-  if (!state.loading.isLoaded) ctx.giveReason(message.request, 'starting', '{me} was still starting');
-  else if (state.limit !== null && !letsIn(state.limit, insideCount(state)))
-    ctx.giveReason(message.request, 'concurrencyLimit', 'the adaptive concurrency limit of {me} was reached');
-  else giveFullReason(ctx, state.station, message);
   ctx.reply(message, 'rejected');
 }
 
@@ -96,7 +91,6 @@ function makeRoom(ctx: ServiceContext, state: ServiceState, newcomer: Message): 
   leaveQueue(ctx, state, job);
   ctx.count('displaced');
   ctx.explain?.(job.message.request, ...describeShedding(ctx, job.message, newcomer));
-  ctx.giveReason(job.message.request, 'shed', '{me} was full, and shed load of lower priority');
   ctx.reply(job.message, 'rejected');
   return true;
 }
@@ -137,7 +131,6 @@ export function onPatience(ctx: ServiceContext, state: ServiceState, timer: Time
   if (job === null) return;
   leaveQueue(ctx, state, job);
   ctx.gauge('queueLength', waitingCount(station));
-  ctx.giveReason(message.request, 'queueTimeout', 'the wait in the queue of {me} was too long');
   ctx.reply(message, 'dropped');
 }
 

@@ -3,7 +3,7 @@ import { isGood, US_PER_MS, type Plain, type Probe, type Status } from '../../..
 import { learn } from '../../../patterns/concurrency-limit/index';
 import { isTooLate } from '../../../patterns/retrying/index';
 import { countServed } from '../../../patterns/rollout/tally';
-import { describeLate, endLate } from '../../toolkit/dropping';
+import { describeLate } from '../../toolkit/dropping';
 import { lasting } from '../../wording/phrases';
 import {
   assign,
@@ -30,23 +30,13 @@ export function isLate({ params, nowUs }: ServiceContext, { message }: Job): boo
   return params.dropsLate && isTooLate(message.deadlineUs, nowUs, params.spareTimeMs * US_PER_MS);
 }
 
+/** Ends a request that is too late. A caller that still waits is told at once. */
 export function dropLate(ctx: ServiceContext, { message, arrivedAtUs }: Job): void {
   ctx.span('waiting', arrivedAtUs, message);
   ctx.count('droppedLate');
   ctx.explain?.(message.request, ...describeLate(ctx, message));
-  endLate(ctx, message);
-}
-
-const HANG = 'a worker of {me} hung';
-
-/** Why the service's own work on a job has failed. */
-export function giveFailureReason(ctx: ServiceContext, { message, startedAtUs }: Job): void {
-  const { hangRatio, hangMs } = ctx.params;
-  if (hangRatio > 0 && ctx.nowUs - startedAtUs >= hangMs * US_PER_MS)
-    ctx.giveReason(message.request, 'hang', HANG);
-  else if (isPoison(message))
-    ctx.giveReason(message.request, 'poison', '{me} could not process a poison message');
-  else ctx.giveReason(message.request, 'error', '{me} had an internal error');
+  if (ctx.nowUs >= message.deadlineUs) ctx.abandon(message, 'dropped');
+  else ctx.reply(message, 'dropped');
 }
 
 /** A worker begins a job. Its way, its first work and its failure are drawn now. */
@@ -59,7 +49,6 @@ export function serve(ctx: ServiceContext, state: ServiceState, job: Job, worker
   const fails =
     hangs || isPoison(job.message) || (failureRatio > 0 && ctx.uniform('failures') < failureRatio);
   if (fails) job.status = 'failed';
-  if (hangs) ctx.giveReason(job.message.request, 'hang', HANG);
   if (hangs)
     ctx.explain?.(
       job.message.request,

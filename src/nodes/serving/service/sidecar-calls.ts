@@ -33,7 +33,6 @@ export function admits(ctx: ServiceContext, sidecar: Sidecar, message: Message, 
       `The sidecar of {${ctx.id}} fails the request: it has no usable configuration.`,
     );
     countServed(sidecar.served, false);
-    ctx.giveReason(message.request, 'noConfiguration', 'the sidecar of {me} had no usable configuration');
     ctx.reply(message, 'failed');
     return false;
   }
@@ -45,14 +44,6 @@ export function admits(ctx: ServiceContext, sidecar: Sidecar, message: Message, 
     'mTLS fails',
     `The sidecar of {${ctx.id}} refuses {${message.from}}: ${shownBy(message) === undefined ? 'the call is plaintext, and mTLS is required' : 'one of their certificates is not valid'}.`,
   );
-  if (shownBy(message) === undefined)
-    ctx.giveReason(message.request, 'plaintext', 'the sidecar of {me} required mTLS, and refused plaintext');
-  else
-    ctx.giveReason(
-      message.request,
-      'badCertificate',
-      'the mTLS handshake with {me} failed on an invalid certificate',
-    );
   ctx.reply(message, 'failed');
   return false;
 }

@@ -4,30 +4,18 @@ import type { DowntimeContext, NodeSummary } from '../../display/index';
 import { SERVICE } from '../../toolkit/kinds';
 import { canServe, type Sidecar } from './sidecar';
 
-/** Why requests fail here: a chip, a sentence, and a clause in the past tense. */
-function troubleOf(sidecar: Sidecar | null): readonly [chip: string, says: string, reason: string] | null {
+/** Why requests fail here: a chip, and a sentence. */
+function troubleOf(sidecar: Sidecar | null): readonly [chip: string, says: string] | null {
   if (!sidecar) return null;
-  if (!sidecar.routes)
-    return [
-      'no routes',
-      'the sidecar of {me} has received no routes since its start',
-      'the sidecar of {me} had received no routes since its start',
-    ];
+  if (!sidecar.routes) return ['no routes', 'the sidecar of {me} has received no routes since its start'];
   if (!sidecar.file)
-    return [
-      'no proxy config',
-      'the sidecar of {me} has no proxy config, so it fails every request',
-      'the sidecar of {me} had no proxy config',
-    ];
+    return ['no proxy config', 'the sidecar of {me} has no proxy config, so it fails every request'];
   if (!canServe(sidecar))
     return [
       'file too large',
       'the proxy config is too large for the sidecar of {me}, so it fails every request',
-      'the proxy config was too large for the sidecar of {me}',
     ];
-  return sidecar.leftUs === 0
-    ? ['no certificate', 'the certificate of {me} has expired', 'the certificate of {me} had expired']
-    : null;
+  return sidecar.leftUs === 0 ? ['no certificate', 'the certificate of {me} has expired'] : null;
 }
 
 export function sidecarChip(sidecar: Sidecar | null): NodeSummary['chip'] {
@@ -35,10 +23,6 @@ export function sidecarChip(sidecar: Sidecar | null): NodeSummary['chip'] {
   if (trouble) return { text: trouble[0], tone: 'bad' };
   if (sidecar?.isAlone) return { text: `${Math.ceil(sidecar.leftUs / US_PER_S)} s left`, tone: 'warn' };
   return sidecar?.refused ? { text: 'rejected a file', tone: 'warn' } : undefined;
-}
-
-export function sidecarReason(sidecar: Sidecar | null): string | null {
-  return troubleOf(sidecar)?.[2] ?? null;
 }
 
 export function sidecarImpact(sidecar: Sidecar | null): string | null {

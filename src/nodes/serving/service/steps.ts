@@ -24,7 +24,7 @@ import {
 } from './errand';
 import type { Errand, OpenCall } from './errand';
 import { decline, isLeftOut } from './orders';
-import { finish, giveFailureReason } from './serving';
+import { finish } from './serving';
 import { noteSkippedWrite } from './skipped-writes';
 import { recordCall } from './telemetry';
 import type { ServiceState, ServiceTrait } from './state';
@@ -71,10 +71,8 @@ function endOwnWork(ctx: ServiceContext, state: ServiceState, { data }: Work): v
   const plan = state.errands[worker]?.plan ?? (isWrite(job.message) ? state.plans.write : state.plans.read);
   const declined = decline(ctx, job.message);
   if (ctx.params.poisonDoes === 'crashes' && isPoison(job.message)) ctx.die('unhandled error');
-  else if (!isGood(job.status)) {
-    giveFailureReason(ctx, job);
-    finish(ctx, state, worker, job.status, null);
-  } else if (declined || plan.steps.length === 0) finish(ctx, state, worker, 'completed', declined);
+  else if (!isGood(job.status)) finish(ctx, state, worker, job.status, null);
+  else if (declined || plan.steps.length === 0) finish(ctx, state, worker, 'completed', declined);
   else goOn(ctx, state, (state.errands[worker] ??= beginErrand(plan)), { worker, serving: job.message });
 }
 
@@ -96,10 +94,8 @@ function goOn(ctx: ServiceContext, state: ServiceState, errand: Errand, served: 
       return;
     }
   }
-  if (fails) {
-    ctx.giveReason(serving.request, 'error', '{me} had an internal error');
-    finish(ctx, state, worker, 'failed', null);
-  } else {
+  if (fails) finish(ctx, state, worker, 'failed', null);
+  else {
     if (serving.type === 'delivery' || serving.type === 'news') noteWritten(ctx, serving, errand.answer);
     finish(ctx, state, worker, errand.status, errand.answer);
   }
@@ -124,8 +120,6 @@ function begin(
       'skipped',
       `{${ctx.id}} skips the call to {${to}}: that feature is switched off.`,
     );
-    if (!isOfCache(planned))
-      ctx.giveReason(serving.request, 'featureOff', `a feature flag at {me} had switched off {${to}}`);
     doWithout(errand, planned, to, 'off');
   } else {
     const { type, body, by } = questionOf(errand, planned, serving);
@@ -183,12 +177,6 @@ function onNoConnection(ctx: ServiceContext, state: ServiceState, { data }: Time
   noteIfSkipped(ctx, ended);
   spanConnectionWait(ctx, ended);
   explainFailedCall(ctx, ended, 'connection');
-  if (ended.isAwaited && !isOfCache(ended.planned))
-    ctx.giveReason(
-      ended.serving.request,
-      'poolExhausted',
-      `the connection pool of {me} for {${ended.to}} was exhausted`,
-    );
   onCallEnded(ctx, state, ended, { status: 'rejected', by: 'connection', answer: null });
 }
 

@@ -6,7 +6,7 @@ import { CIRCUIT_BREAKER } from '../../toolkit/kinds';
 import { counted, lasting } from '../../wording/phrases';
 import { policyKey } from './dependencies';
 import type { ServiceState } from './state';
-import { sidecarReason } from './sidecar-words';
+import { sidecarImpact } from './sidecar-words';
 import { waitForList } from '../../display/waits';
 
 function waitForBreaker({ me, state, lately, latelyUs }: WaitContext<ServiceState, unknown>): Wait | null {
@@ -18,7 +18,7 @@ function waitForBreaker({ me, state, lately, latelyUs }: WaitContext<ServiceStat
     // A window that is still filling will soon hold enough calls.
     const expected = (lately('requests.arrived') * windowUs) / latelyUs;
     if (failed === 0 || failureRatio < threshold || Math.max(calls, expected) >= callsNeeded) continue;
-    const says = `the breaker of {${me.id}} stayed closed, as its ${lasting(windowUs)} window held fewer than ${counted(callsNeeded, 'call')}`;
+    const says = `the breaker of {${me.id}} stays closed: its ${lasting(windowUs)} window holds fewer than ${counted(callsNeeded, 'call')}`;
     return { reason: 'windowTooEmpty', of: 'requests', says };
   }
   return null;
@@ -28,7 +28,7 @@ export function whyWaiting(context: WaitContext<ServiceState, unknown>): Wait | 
   const { me, state, lately } = context;
   // A sidecar that has just started lacks its routes too, but no request has met it yet.
   const trouble =
-    lately('requests.failed') + lately('requests.rejected') > 0 ? sidecarReason(state.sidecar) : null;
+    lately('requests.failed') + lately('requests.rejected') > 0 ? sidecarImpact(state.sidecar) : null;
   if (trouble !== null)
     return { reason: 'sidecarFails', of: 'requests', says: trouble.replace('{me}', `{${me.id}}`) };
   return waitForList(context, state.lookup) ?? waitForBreaker(context);

@@ -92,7 +92,6 @@ export function sendOut(ctx: RouterContext, state: RouterState, id: number): voi
       `{${ctx.id}} rejects the request: no shard owns key ${unknown}.`,
     );
     state.note = `No shard has key ${unknown}`;
-    ctx.giveReason(message.request, 'noShard', 'no shard in the map of {me} owned the key');
     end(ctx, state, id, 'rejected', { error: state.note });
     return;
   }

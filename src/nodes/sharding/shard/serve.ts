@@ -39,14 +39,11 @@ export function answer(ctx: ShardContext, state: ShardState, message: KeyRequest
 /** Says that keys are not its own, and what it knows of their owner. */
 export function refuse(ctx: ShardContext, state: ShardState, message: KeyRequest): void {
   ctx.count('refused');
-  const isMoving = standingOfAll(ctx, state.durable, message) === 'closed';
   ctx.explain?.(
     message.request,
     'rejected',
-    `{${ctx.id}} rejects the request: ${isMoving ? 'its data is moving to another shard' : `its shard map differs from that of {${message.from}}`}.`,
+    `{${ctx.id}} rejects the request: ${standingOfAll(ctx, state.durable, message) === 'closed' ? 'its data is moving to another shard' : `its shard map differs from that of {${message.from}}`}.`,
   );
-  if (isMoving) ctx.giveReason(message.request, 'keysMoving', 'keys of {me} were moving to another shard');
-  else ctx.giveReason(message.request, 'staleMap', `the shard maps of {${message.from}} and {me} differed`);
   ctx.reply(message, 'rejected', refusalOf(state));
 }
 

@@ -29,7 +29,6 @@ function onMessage(ctx: Ctx, { durable }: PhotoStoreState, message: Received<Soc
     const sizes = durable.get(key);
     if (sizes === undefined) ctx.count('tooEarly');
     else durable.set(key, withSize(sizes, size));
-    if (sizes === undefined) ctx.giveReason(message.request, 'noPhoto', '{me} did not have the photo yet');
     ctx.reply(message, sizes === undefined ? 'failed' : 'completed');
   } else if (message.role !== 'note') ctx.reply(message, 'failed');
 }

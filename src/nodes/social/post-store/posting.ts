@@ -12,10 +12,8 @@ import { addPost, postOf, type Post, type PostContext, type PostStoreState, type
 const MOST_WAITING = 1000;
 
 export function takePost(ctx: PostContext, state: PostStoreState, request: Write): void {
-  if (state.durable.outbox.length >= MOST_WAITING) {
-    ctx.giveReason(request.request, 'outboxFull', 'the outbox of {me} was full');
-    ctx.reply(request, 'rejected');
-  } else beginPost(ctx, state, (request.body?.client ?? 0) % ctx.params.users, request);
+  if (state.durable.outbox.length >= MOST_WAITING) ctx.reply(request, 'rejected');
+  else beginPost(ctx, state, (request.body?.client ?? 0) % ctx.params.users, request);
 }
 
 /** @param request null for a post of the celebrity, which no client sends */

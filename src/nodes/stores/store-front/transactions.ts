@@ -63,13 +63,6 @@ export function feed(ctx: FrontContext, state: FrontState, id: number, input: Co
   if (!message || coordination.mode === 'asking') return;
   transaction.message = null;
   if (decisionOf(coordination) !== 'commit') {
-    if (coordination.votedNo === 0)
-      ctx.giveReason(
-        message.request,
-        'voteMissing',
-        '{me} aborted the transaction, as the vote of a shard was missing',
-      );
-    else ctx.giveReason(message.request, 'votedNo', '{me} aborted the transaction, as a shard voted no');
     ctx.reply(message, 'failed');
     return;
   }

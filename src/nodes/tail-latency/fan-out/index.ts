@@ -84,7 +84,6 @@ function askPart(ctx: FanOutContext, state: FanOutState, asked: Asked, data: Par
   const able = holders.length > 0 ? holders[data.part % holders.length] : [];
   if (able.length === 0) {
     asked.calls.push(0);
-    ctx.giveReason(asked.message.request, 'noReplica', '{me} had no replica of a shard');
     endPart(ctx, state, data, 'failed');
     return;
   }
@@ -151,8 +150,6 @@ function respond(ctx: FanOutContext, { gathering, message, arrivedAtUs }: Asked)
       'gathered',
       `{${ctx.id}} has ${succeeded} of ${parts} shards after ${lasting(ctx.nowUs - arrivedAtUs)}, and responds${succeeded < parts ? ' without the rest' : ''}.`,
     );
-  if (succeeded < parts)
-    ctx.giveReason(message.request, 'partial', '{me} responded without waiting for every shard');
   ctx.reply(message, succeeded < parts ? 'degraded' : 'completed', { parts: succeeded, of: parts });
 }
 

@@ -45,7 +45,7 @@ export const displayed = withDisplay(kind, {
       !isGone && state?.slowest === it && count('slowKept') > 0
         ? 'the newest slow trace spent the most time in {it}'
         : null,
-    missed: 'no trace was kept',
+    missed: 'no trace is kept any more',
   },
   steps: { events: { decision: '{me} decides whether to keep a trace' } },
 });

@@ -22,7 +22,7 @@ export const displayed = withDisplay(kind, {
       if (alert !== null) return `{me} fires an alert${abridged(`: ${alert}`)}`;
       return isBlind(state) ? '{me} sees nothing, so no error can fire an alert' : null;
     },
-    missed: 'nobody read the metrics, so no alert could fire',
+    missed: 'nobody reads the metrics, so no alert can fire',
   },
   steps: { events: { scrape: '{me} scrapes the metrics of its servers' } },
 });

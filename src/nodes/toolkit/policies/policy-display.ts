@@ -11,8 +11,6 @@ export interface PolicyDisplay<P extends ParamSpecs = ParamSpecs, S = unknown> {
   answers?: FaultReactions;
   /** Its healthy state, to which it must return before the narration reports recovery. */
   until?: HealthyState;
-  /** Why it has rejected a call of `{me}` to `{it}`, as a clause in the past tense. */
-  rejects?: string;
   /** For stepping: a clause for each timer, by name: `the breaker of {me} has waited long enough`. */
   events?: Readonly<Record<string, string>>;
   inspect: (state: S, params: ParamsOf<P>) => Plain;

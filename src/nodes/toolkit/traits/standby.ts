@@ -113,10 +113,8 @@ export function relay(own: Own, state: Copying, message: Message): void {
   noteAsked(state);
   if (message.role === 'note') return;
   const control = message.role === 'control';
-  if (!leader?.id || leader.silent >= SURE || leader.id === message.from) {
-    ctx.giveReason(message.request, 'noPrimary', '{me} was a standby, and knew no live primary');
-    ctx.reply(message, 'failed');
-  } else
+  if (!leader?.id || leader.silent >= SURE || leader.id === message.from) ctx.reply(message, 'failed');
+  else
     forward(ctx, leader.id, message, {
       policies: RELAY,
       serving: message,

@@ -20,10 +20,7 @@ import { stationParams } from '../params/station';
 import { SERVING } from '../../wording/step-words';
 
 type Server = WithParams &
-  Pick<
-    Context,
-    'id' | 'explain' | 'giveReason' | 'nowUs' | 'gauge' | 'work' | 'sample' | 'reply' | 'span' | 'answerProbe'
-  >;
+  Pick<Context, 'id' | 'explain' | 'nowUs' | 'gauge' | 'work' | 'sample' | 'reply' | 'span' | 'answerProbe'>;
 type PoolParams = ParamsOf<typeof stationParams>;
 type Pooled = { station: Station };
 type RequestOf<S extends Pooled> = NonNullable<S['station']['queue'][number]>['message'];

@@ -15,7 +15,7 @@ export const displayed = withDisplay(kind, {
   }),
   inspect: ({ reports }) => [...reports.values()],
   narration: {
-    missed: 'the display kept its stale numbers',
+    missed: 'the display keeps its stale numbers',
   },
   steps: {
     messages: {

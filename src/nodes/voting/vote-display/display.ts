@@ -16,7 +16,7 @@ export const displayed = withDisplay(kind, {
     votes: Object.fromEntries(shownVotes(state).map((votes, i) => [OPTIONS[i], votes])),
   }),
   narration: {
-    missed: 'nobody saw the result',
+    missed: 'nobody sees the result',
   },
   steps: { events: { look: '{me} polls for the standings' } },
 });

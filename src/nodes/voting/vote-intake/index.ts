@@ -53,13 +53,8 @@ function writerOf(ctx: IntakeContext, { durable, finder, lanes, waiting }: Intak
     for (const [i, number] of numbers.entries()) {
       const ballot = waiting.get(number);
       waiting.delete(number);
-      if (ballot && status !== 'completed') {
-        ctx.giveReason(
-          ballot.request,
-          'deliveryTimeout',
-          '{me} got no ack from the log within its delivery timeout',
-        );
-        ctx.reply(ballot, 'failed');
+      if (status !== 'completed') {
+        if (ballot) ctx.reply(ballot, 'failed');
       } else if (ballot) {
         durable.accepted[voteOf(keys[i]).option]++;
         durable.newest.set(partition, number);
@@ -95,10 +90,7 @@ function takeVote(ctx: IntakeContext, state: IntakeState, ballot: Ballot): void 
     state.waiting.set(++durable.records, ballot);
     addRecord(writerOf(ctx, state), lane, recordOf(vote), durable.records, ctx.nowUs, ballot.request);
   } else if (early.length < MOST_EARLY) early.push(ballot);
-  else {
-    ctx.giveReason(ballot.request, 'bufferFull', '{me} knew no partitions yet, and its buffer was full');
-    ctx.reply(ballot, 'rejected');
-  }
+  else ctx.reply(ballot, 'rejected');
 }
 
 function onOutcome(ctx: IntakeContext, state: IntakeState, end: Ended<VoterMessages & LogMessages>): void {

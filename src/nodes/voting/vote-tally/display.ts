@@ -22,7 +22,7 @@ function summary({ readings, durable }: TallyState): NodeSummary {
 
 function waitForCounting({ readings }: TallyState, { votesPerSec }: TallyContext['params']): Wait | null {
   if (![...readings.values()].some(({ fetched }) => fetched.length > 50)) return null;
-  const says = `a tally counted at most ${counted(votesPerSec, 'vote')} a second`;
+  const says = `a tally counts at most ${counted(votesPerSec, 'vote')} a second, so the display lags`;
   return { reason: 'tallyBehind', of: { metric: 'votesWaiting' }, says };
 }
 
@@ -55,12 +55,10 @@ export const displayed = withDisplay(kind, {
   pictures: [picture],
   narration: {
     explains: ({ state, params, isGone }) =>
-      state && !isGone && waitForCounting(state, params)
-        ? `a tally counts at most ${counted(params.votesPerSec, 'vote')} a second, so the display lags`
-        : null,
+      state && !isGone ? (waitForCounting(state, params)?.says ?? null) : null,
     whyWaiting: ({ state, params }) => waitForCounting(state, params),
     whileGone: withoutTally,
-    spare: 'a tally without a partition had no votes to count',
+    spare: 'a tally without a partition has no votes to count',
     afterAction: () => ({
       says: 'its counts start at zero, and replaying the log restores every vote',
       tone: 'calm',

@@ -43,7 +43,6 @@ function onMessage(ctx: Context<typeof params>, _state: object, message: Message
   }
   countStopped(ctx, request.attack, 'filter');
   if (request.attack === undefined) ctx.count('honestRefused');
-  ctx.giveReason(message.request, 'filtered', 'the filter of {me} took the input for an attack');
   ctx.reply(message, 'rejected', sentFor(request, problemResponse(403, 'The request looks like an attack.')));
 }
 

@@ -32,16 +32,6 @@ function csrfTokenOf(ctx: WebAppContext, { csrfTokens }: WebAppState, user: stri
   return token;
 }
 
-/** By status. A 503 passes on the failure of the database. */
-const REASONS: Readonly<Partial<Record<number, string>>> = {
-  400: 'the input failed validation at {me}',
-  403: '{me} did not accept the session cookie, CSRF token or password',
-  404: '{me} had no such page for that user',
-  405: '{me} allowed only POST for payments',
-  429: 'the limit on wrong passwords at {me} was exceeded',
-  500: 'the search query of {me} ended in an error',
-};
-
 /** Two defences are the browser's work. The shop asks for them in its headers. */
 function respond(ctx: WebAppContext, state: WebAppState, message: Message, response: HttpResponse): void {
   const policy = POLICIES[ctx.params.csp];
@@ -57,8 +47,6 @@ function respond(ctx: WebAppContext, state: WebAppState, message: Message, respo
       ...(ctx.params.csrfTokens && { [CSRF_HEADER]: csrfTokenOf(ctx, state, user) }),
     }),
   };
-  const reason = REASONS[response.status];
-  if (reason) ctx.giveReason(message.request, `status${response.status}`, reason);
   ctx.reply(message, endOf(response), sentFor(request, { ...response, headers }));
 }
 

@@ -48,7 +48,7 @@ export const displayed = withDisplay(kind, {
       return [{ message: id, attempt, sinceUs: job.startedAtUs }];
     }),
   }),
-  narration: { spare: 'another consumer did its work', whileGone: withoutCopy },
+  narration: { spare: 'another consumer does its work', whileGone: withoutCopy },
   steps: {
     events: {
       handling: '{me} finishes its work on a message',

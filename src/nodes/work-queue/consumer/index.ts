@@ -76,7 +76,6 @@ function onMessage(ctx: ConsumerContext, state: ConsumerState, message: Received
   }
   if (!state.running) {
     // Nobody is there who could answer.
-    ctx.giveReason(message.request, 'processDown', 'the process of {me} was not running');
     ctx.abandon(message, 'dropped');
     return;
   }
@@ -102,11 +101,9 @@ function handle(ctx: ConsumerContext, state: ConsumerState, work: Work): void {
       'poison',
       `It is a poison message: {${ctx.id}} ${params.poisonDoes === 'crashes' ? 'crashes' : 'fails'} on it.`,
     );
-    ctx.giveReason(job.message.request, 'poison', '{me} could not process a poison message');
     if (params.poisonDoes === 'crashes') crash(ctx, state, body);
     else finish(ctx, state, worker, 'failed');
   } else if (params.failureRatio > 0 && ctx.uniform('failures') < params.failureRatio) {
-    ctx.giveReason(job.message.request, 'error', '{me} had an internal error');
     finish(ctx, state, worker, 'failed');
   } else if (params.ledger === '') finish(ctx, state, worker, 'completed');
   else {

@@ -99,7 +99,6 @@ function receive(ctx: QueueContext, state: QueueState, message: Message): void {
       'rejected',
       `{${ctx.id}} is full (${ctx.params.capacity}), and rejects the message.`,
     );
-    ctx.giveReason(message.request, 'queueFull', '{me} was full');
     ctx.reply(message, 'rejected');
     return;
   }
@@ -113,11 +112,8 @@ function receive(ctx: QueueContext, state: QueueState, message: Message): void {
 
 function endStoring(ctx: QueueContext, state: QueueState, work: Work): void {
   state.storing--;
-  const message = work.data as Message;
-  if (standsBy(state)) {
-    ctx.giveReason(message.request, 'notPrimary', '{me} was no longer the primary');
-    ctx.reply(message, 'failed');
-  } else keep(ctx, state, message);
+  if (standsBy(state)) ctx.reply(work.data as Message, 'failed');
+  else keep(ctx, state, work.data as Message);
 }
 
 function keep(ctx: QueueContext, state: QueueState, message: Message): void {

@@ -22,26 +22,22 @@ function waitInGroup(context: Context): Wait | null {
   const [delivered, retried] = [[...leases.values()].filter(blocks), postponed.filter(blocks)];
   const heads = [...delivered, ...retried].map(({ entry }) => entry);
   if (heads.some(({ poison }) => poison))
-    return { reason: 'behindPoison', of, says: 'jobs waited behind the poisoned job of their FIFO group' };
+    return { reason: 'behindPoison', of, says: 'jobs wait behind the poisoned job of their FIFO group' };
   const holders = delivered.flatMap((lease) => lease.holders);
   const held = waitForAbsent(context, holders, {
     reason: 'groupHeld',
     of,
-    says: 'a FIFO group waited for its job at',
+    says: 'a FIFO group waits for its job at',
   });
   if (held) return held;
   if (retried.length > 0 || heads.some(({ attempts }) => attempts > 1))
-    return {
-      reason: 'behindRetry',
-      of,
-      says: 'jobs waited for the retry of a failed job in their FIFO group',
-    };
+    return { reason: 'behindRetry', of, says: 'jobs wait for the retry of a failed job in their FIFO group' };
   const isStarved = heads.length >= groups.size && state.asking.some(({ free }) => free > 0);
   return isStarved && waiting.length >= MIN_BACKLOG
     ? {
         reason: 'tooFewGroups',
         of,
-        says: 'each FIFO group delivered one job at a time, so its other jobs waited',
+        says: 'each FIFO group delivers one job at a time, so its other jobs wait',
       }
     : null;
 }
@@ -53,9 +49,9 @@ export function whyWaiting(context: Context): Wait | null {
   const consumers = members(params.consumers);
   const working = nodes.filter(({ id }) => consumers.includes(id) && reaches(id));
   if (working.length === 0 && params.consumers !== '')
-    return { reason: 'noConsumer', of, says: `{${me.id}} reached no consumer` };
+    return { reason: 'noConsumer', of, says: `jobs pile up, because {${me.id}} reaches no consumer` };
   for (const { id, params: own } of working) {
-    const says = `{${id}} could not finish its jobs without`;
+    const says = `{${id}} cannot finish its jobs without`;
     const wait = waitForAbsent(
       context,
       'ledger' in own ? [String(own.ledger)] : [],
@@ -70,7 +66,7 @@ export function whyWaiting(context: Context): Wait | null {
       ? {
           reason: 'poisonRetried',
           of: { metric: 'postponed' },
-          says: 'a poisoned job failed in every attempt, and was retried after a backoff',
+          says: 'a poisoned job fails in every attempt, and is retried after a backoff',
         }
       : null)
   );

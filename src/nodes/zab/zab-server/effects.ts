@@ -147,12 +147,6 @@ function changeRole(
   ctx.stateChanged();
 }
 
-const REASONS = {
-  closed: '{me} was not in sync with an established leader',
-  behind: '{me} was behind what the client had already seen',
-  unknown: '{me} could not tell whether the write was committed',
-};
-
 function answer(ctx: ZabContext, state: ZabNodeState, token: number, told: Answer): void {
   const asked = state.asked.get(token);
   if (asked === undefined) return;
@@ -165,7 +159,6 @@ function answer(ctx: ZabContext, state: ZabNodeState, token: number, told: Answe
     return;
   }
   if (told.outcome === 'behind') ctx.count('clientsAhead');
-  ctx.giveReason(message.request, told.outcome, REASONS[told.outcome]);
   ctx.reply(message, told.outcome === 'unknown' ? 'failed' : 'rejected', {
     ok: false,
     value: null,

@@ -38,13 +38,13 @@ function whyWaiting(context: WaitContext<ZabNodeState, unknown>): Wait | null {
   return {
     reason: 'notSynced',
     of,
-    says: `{${me.id}} served no client until an elected leader had synced it`,
+    says: `{${me.id}} serves no client until a leader is elected and has synced it`,
   };
 }
 
 export const narration: KindNarration<ZabNodeState, ZabContext['params']> = {
   whyWaiting,
-  spare: 'a majority of the servers was enough',
+  spare: 'a majority of the servers is enough',
   leads: { mode: 'leader', says: 'is the leader' },
   whileGone,
   replication: {

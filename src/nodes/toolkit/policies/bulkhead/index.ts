@@ -137,6 +137,5 @@ export const policy = defineDisplayedPolicy({
     state.pool.size = ctx.params.permits;
     wakeNext(ctx, state);
   },
-  rejects: 'the bulkhead of {me} for {it} was full',
   inspect: ({ pool: { size, taken, line } }) => ({ permits: size, out: taken, waiting: line.length }),
 });

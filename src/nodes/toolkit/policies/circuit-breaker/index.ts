@@ -144,7 +144,6 @@ export const policy = defineDisplayedPolicy({
   },
   until: { mode: 'closed', says: '{me} has not closed its breaker yet' },
   events: TIMER_EVENTS,
-  rejects: 'the circuit breaker of {me} for {it} was open',
   inspect: ({ breaker }) => ({ breaker: breaker.mode, ...viewBreaker(breaker) }),
   mainFields: ['breaker', 'calls', 'failed', 'slow', 'callsNeeded'],
 });

@@ -18,6 +18,5 @@ export const policy = defineDisplayedPolicy({
     const endsByUs = callEndsByUs(startedAtUs, allowedUs, servedByUs, params.inherits);
     return nowUs < endsByUs ? { do: 'pass', endsByUs } : { do: 'refuse', status: 'timedOut' };
   },
-  rejects: 'the deadline had passed before {me} could call {it}',
   inspect: (_state, params) => ({ deadlineMs: params.afterMs, inherits: params.inherits }),
 });

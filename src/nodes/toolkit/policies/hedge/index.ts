@@ -55,7 +55,6 @@ export const policy = defineDisplayedPolicy({
     state.settings = hedgeSettings(ctx.params);
     useHedgeSettings(state.hedging, state.settings);
   },
-  rejects: 'the hedging budget of {me} for {it} was used up',
   inspect: ({ hedging, copies, held }, { limit }) => ({
     delayMs: Math.round(hedging.delayUs) / US_PER_MS,
     copies,

@@ -51,6 +51,5 @@ export const policy = defineDisplayedPolicy({
     state.limiter = createLimiter(settings, ctx.nowUs);
     state.settings = settings;
   },
-  rejects: 'the rate limit of {me} for calls to {it} was exceeded',
   inspect: ({ turns }, { algorithm }) => ({ algorithm, waiting: turns.size }),
 });

@@ -41,6 +41,5 @@ export const policy = defineDisplayedPolicy({
     const { heldBack } = state;
     Object.assign(state, init(ctx), { heldBack });
   },
-  rejects: '{me} throttled its own calls to {it}',
   inspect: ({ throttle: { requests, accepts }, heldBack }) => ({ requests, accepts, heldBack }),
 });
