@@ -57,7 +57,7 @@ describe('run', () => {
       told: string;
     };
     expect(sentence).toMatch(
-      /^relay crashed\. database is still down\. Still no request succeeds: \d+ requests failed since this fault/,
+      /^relay crashed\. database is still down\. Still no request succeeds: \d+ requests failed since the crash of relay/,
     );
     const { out } = await sim(...words);
     expect(out).toContain(`hash ${traceHash}`);

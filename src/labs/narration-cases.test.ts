@@ -164,7 +164,7 @@ const TEXTS: [string, string, number, RegExp, RegExp][] = [
     'scaling/horizontal-stateless',
     '11.6s..17s spike clients 10x; 16s crash s4',
     19.5,
-    /^s4 crashed\. \d+ requests failed since this fault \(\d+ in all\).*went to s4/,
+    /^s4 crashed\. \d+ requests failed since the crash \(\d+ in all\).*went to s4/,
     /The requests went/,
   ],
   [
@@ -185,14 +185,14 @@ const TEXTS: [string, string, number, RegExp, RegExp][] = [
     'api-gateway/authenticate-first',
     '14s..19s spike users 10x; 19.7s crash orders',
     24,
-    /^orders crashed\. \d\d requests from users failed since this fault \([\d,]+ in all\)/,
+    /^orders crashed\. \d\d requests from users failed since the crash \([\d,]+ in all\)/,
     /no more often/,
   ],
   [
     'cache-patterns/write-through',
     '11s kill clients; 18s crash app',
     25,
-    /No more requests failed since this fault/,
+    /requests were lost before the crash, not since/,
     /so far/,
   ],
   [
@@ -298,6 +298,44 @@ const TEXTS: [string, string, number, RegExp, RegExp][] = [
     /[Nn]o trace is kept any more/,
     /recovered/,
   ],
+  // The cause is told beside its symptoms, however long those are.
+  ['pbft/opening', '11.3s kill r2; 18.7s isolate r1', 25.7, /needs 3 signatures, and only 2/, /nother fault/],
+  // The baseline is not the time in which the breaker was still open after the first fault.
+  [
+    'circuit-breaker/count-window',
+    '12s crash dependency; 19s heal; 26s isolate dependency',
+    35,
+    /get a fallback\. .*its breaker opened/,
+    /new ones succeed/,
+  ],
+  [
+    'cache-stampede/unprotected',
+    '12s crash cache; 27s heal',
+    42,
+    /[Cc]ache stays empty: each miss/,
+    /Earlier/,
+  ],
+  [
+    'circuit-breaker/none',
+    '12s partition clients | caller,dependency; 20s..25s spike clients 10x',
+    27,
+    /ended: it multiplied the errors\. clients is still cut off\./,
+    /nother fault/,
+  ],
+  [
+    'quorum-store/one',
+    '11.3s isolate c1; 18.7s kill s3',
+    26,
+    /failed since the kill \(\d+ in all\)/,
+    /no more often/,
+  ],
+  [
+    'consistency-models/eventual',
+    '11.3s partition c | s1,s2,s3; 18.9s heal',
+    26,
+    /requests timed out since the partition began/,
+    /the fault/,
+  ],
 ];
 
 it.each(TEXTS)('%s, %s: at %d s it says %s', { timeout: 60_000 }, (name, inputs, sec, says, omits) => {
@@ -341,3 +379,28 @@ it('lets Why? explain a request of the present outage, with the same reason', ()
     expect(replay?.captions.map(({ label }) => label)).toContain('held up');
   }
 });
+
+it.each([
+  [
+    'database-choice/side-by-side',
+    '11.3s crash shard2; 18.7s crash key-value',
+    /half done before and after the latest crash/,
+  ],
+  [
+    'outbox/dual-write',
+    '11.8s kill broker; 20s..25s spike clients 10x',
+    /incomplete before and after the spike/,
+  ],
+  [
+    'replication/asynchronous',
+    '11.7s..16.7s spike west 10x; 11.7s..16.7s spike east 10x; 19.7s crash east',
+    /own write before and after the crash/,
+  ],
+])(
+  '%s, %s: the text without numbers does not date older harm to the action',
+  { timeout: 60_000 },
+  (name, inputs, words) => {
+    const sentences = tell(name, inputs, 27).narration.brief?.sentences ?? [];
+    expect(sentences.map(({ parts }) => textOf(parts))).toContainEqual(expect.stringMatching(words));
+  },
+);

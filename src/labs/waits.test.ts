@@ -129,6 +129,7 @@ const CASES: readonly Case[] = [
   ['tallyBehind', 'live-voting one-partition tally0', 15, '3s slow tally0 20'],
   ['queueAbsent', 'sync-vs-async message-queue desk', 8, 'desk.outbox=false', ...crash('queue')],
   ['keptInOutbox', 'sync-vs-async message-queue desk', 8, 'desk.outbox=true', ...crash('queue')],
+  ['stampede', 'cache-stampede unprotected app1', 20, '2s..8s crash cache'],
   ['loadLocked', 'cache-stampede lock app1', 4, '2s latency app1<->db 2s', '2s latency app2<->db 2s', '2s latency app3<->db 2s', '3s do cache expire'],
   ['notDetectedYet', 'multi-region warm-standby east-users', 3.1, ...crash('east')],
   ['standbyNotReady', 'multi-region warm-standby east-users', 15, ...crash('east', 'witness')],

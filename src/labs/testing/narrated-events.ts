@@ -64,7 +64,10 @@ function declaredMetrics({
 
 /** Effects in one sentence that have not happened since the action, although the sentence does not say so. */
 export function olderEffects(seen: Observation, sentence: string): string[] {
-  if (/^Earlier, |[Bb]efore that| (since|during|during and after) (the|this) /.test(sentence)) return [];
+  if (
+    /^Earlier, |[Bb]efore that|, not since| (since|during|during and after) (the|this|your) /.test(sentence)
+  )
+    return [];
   const { session, actionUs } = seen;
   const marks = session.marks.filter(({ atUs }) => atUs >= actionUs);
   const leader =

@@ -11,7 +11,7 @@ const MAX_NAMED = 3;
 /** Nodes that give no response, and why: `{l3} and {l4}, which are down`. */
 export function describeAbsent({ nodes }: Surroundings, ids: readonly string[]): string {
   const absent = ids.map((id) => nodes.find((node) => node.id === id));
-  const names = ids.length > MAX_NAMED ? `{${ids[0]}}, {${ids[1]}} and others` : linked(ids);
+  const names = ids.length > MAX_NAMED ? `{${ids[0]}}, {${ids[1]}} and ${ids.length - 2} more` : linked(ids);
   const which = `${names}, which ${ids.length === 1 ? 'is' : 'are'}`;
   if (absent.every((node) => !node?.up)) return `${which} down`;
   return `${which} ${absent.every((node) => node?.up && node.pauses > 0) ? 'paused' : 'unreachable'}`;

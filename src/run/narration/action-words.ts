@@ -6,6 +6,7 @@ import {
   parseLinkTarget,
   parseMessageTarget,
   parseParamTarget,
+  takesDown,
   type Input,
 } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
@@ -40,14 +41,18 @@ export function describeInput(model: Model, input: DrawnInput): NarrationPart[] 
   return fill(SENTENCES[input.action].began, input);
 }
 
+function bySize(sides: readonly (readonly string[])[]): (readonly string[])[] {
+  return sides.toSorted((a, b) => a.length - b.length);
+}
+
 function describePartition(sides: readonly (readonly string[])[]): NarrationPart[] {
-  const [smaller, larger] = sides.toSorted((a, b) => a.length - b.length);
+  const [smaller, larger] = bySize(sides);
   return say`A partition cut ${describeSide(smaller)} off from ${describeSide(larger)}`;
 }
 
 function describeSide(ids: readonly string[]): NarrationPart[] {
   if (ids.length <= MAX_LISTED) return nodeList(ids);
-  return say`${node(ids[0])}, ${node(ids[1])} and others`;
+  return say`${node(ids[0])}, ${node(ids[1])} and ${ids.length - 2} more`;
 }
 
 function fill(template: Template, input: Input): NarrationPart[] {
@@ -63,11 +68,15 @@ export function describeTarget({ action, target, isHidden }: DrawnInput): Narrat
   return link ? describeDirection(link) : say`${action === 'traffic' ? target : node(target)}`;
 }
 
-/** The noun for the action, as in "this fault". */
-export function actionNoun({ input: { action, args } }: UserAction): string {
-  if (action === 'spike' && Number(args[0]) > 1) return 'spike';
-  if (action === 'set' || action === 'traffic') return 'setting';
-  return action === 'do' ? 'action' : 'fault';
+/** What a count begins with: `the crash`; or beside another crash, `the crash of s1` or `the latest crash`. */
+export function actionNoun({ input, healedUs, alsoOpen }: UserAction, isShort: boolean): NarrationPart[] {
+  const { action, target } = input;
+  if (!isFaultName(action)) return action === 'do' ? say`your action` : say`your change`;
+  const noun =
+    healedUs !== null && takesDown(action) ? 'the outage' : templateText(SENTENCES[action].noun, input);
+  if (!alsoOpen.some((other) => other.action === action)) return say`${noun}`;
+  const hasName = actionSpec(action).target === 'node' && !isShort;
+  return hasName ? say`${noun} of ${node(target)}` : say`${noun.replace('the', 'the latest')}`;
 }
 
 /** The title of a knob and its value, as its control shows them. */
@@ -158,7 +167,9 @@ function describeDirection({ from, to, both }: { from: string; to: string; both:
   return both ? say`between ${node(from)} and ${node(to)}` : say`from ${node(from)} to ${node(to)}`;
 }
 
-function describeOpenFault(input: Input): NarrationPart[] {
+function describeOpenFault(input: DrawnInput): NarrationPart[] {
+  const side = input.drawnSides && bySize(input.drawnSides)[0];
+  if (side) return say`${describeSide(side)} ${side.length > 1 ? 'are' : 'is'} still cut off`;
   return isFaultName(input.action) ? fill(SENTENCES[input.action].active, input) : [];
 }
 

@@ -19,6 +19,8 @@ import type { Visibility } from './visibility';
 
 const BASELINE_US = 8 * US_PER_S;
 const MIN_BASELINE_US = 2 * US_PER_S;
+/** A system may still be recovering this long after a fault, as while a breaker is open. */
+const RECOVERY_US = 20 * US_PER_S;
 /** The windows of the metrics that end this long before an action hold nothing of its effect. */
 const MARGIN_US = US_PER_S / 4;
 
@@ -41,8 +43,8 @@ function spanBefore(us: number): Span {
 }
 
 /**
- * The seconds before a time with which later signals are compared. A time with a fault or without traffic tells nothing
- * of what is normal, so they move to before it, though not past a change of a setting.
+ * The seconds before a time with which later signals are compared. A time with a fault, just after one, or without
+ * traffic tells nothing of what is normal, so they move to before it, though not past a change of a setting.
  */
 export function baselineBefore({ branch, marks }: Session, us: number): Span {
   const clips = clipsOf(
@@ -55,7 +57,9 @@ export function baselineBefore({ branch, marks }: Session, us: number): Span {
     const { action, target, atUs } = clip.input;
     const isOff = action === 'traffic' && target === 'off';
     const isFault = isFaultName(action) && atUs >= setUs + MIN_BASELINE_US;
-    const endUs = isOff ? switches.at(switches.indexOf(clip) + 1)?.input.atUs : clip.endsAtUs;
+    const endUs = isOff
+      ? switches.at(switches.indexOf(clip) + 1)?.input.atUs
+      : (clip.endsAtUs ?? Infinity) + RECOVERY_US;
     return (isOff || isFault) && atUs < span.toUs && (endUs ?? Infinity) > span.fromUs
       ? spanBefore(atUs)
       : span;

@@ -142,7 +142,7 @@ describe('an outage that outlasts its fault', () => {
     );
     const text = lineOf(system, 'pause api', 60, '..20s');
     const failed = Number(
-      /retry storm .* No request succeeds: (\d+) requests (?:failed|timed out) since the fault began/.exec(
+      /retry storm .* No request succeeds: (\d+) requests (?:failed|timed out) since the \w+ began/.exec(
         text,
       )?.[1],
     );

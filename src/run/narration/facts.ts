@@ -21,8 +21,6 @@ export interface Errors extends Total {
   quietUs: number;
   /** They are as frequent as in the baseline. */
   isUsual: boolean;
-  /** An earlier fault made them as frequent already, so the action has added none. */
-  isAsBefore: boolean;
 }
 
 /** The requests of some clients, in the windows of the charts. */

@@ -55,7 +55,7 @@ describe('the line', () => {
   it('counts from the first open fault, and does not blame the second for it', async () => {
     const lab = (await loadLab('health-checks')) ?? expect.fail();
     expect(lineOf(lab, 9, '5s crash lb', '8s crash s1')).toMatch(
-      /^s1 crashed\. lb is still down\. Still no request succeeds: \d+ requests timed out since this fault \(\d+ in all\)\. The latest of them went to lb, which is down\.$/,
+      /^s1 crashed\. lb is still down\. Still no request succeeds: \d+ requests timed out since the crash of s1 \(\d+ in all\)\. The latest of them went to lb, which is down\.$/,
     );
   });
 
@@ -100,7 +100,7 @@ describe('the line', () => {
   it('also gives the count of the whole run, which includes an earlier incident', () => {
     const line = lineOf(balancing, 24, '5s..10s crash s2', '20s crash s3') ?? '';
     const [since, inAll] =
-      /(\d+) requests timed out since this fault \((\d+) in all\)/.exec(line)?.slice(1) ?? [];
+      /(\d+) requests timed out since the crash \((\d+) in all\)/.exec(line)?.slice(1) ?? [];
     expect(lineOf(balancing, 19, '5s..10s crash s2')).toContain(`${Number(inAll) - Number(since)} requests`);
   });
 
@@ -221,7 +221,7 @@ describe('the line', () => {
 
   it('says what it has cost when all is healed', () => {
     expect(lineOf(balancing, 25, '10s..20s crash s2')).toMatch(
-      /^s2 restarted\. 15 requests timed out since the fault began, none in the last \d+ s\. The system has recovered\.$/,
+      /^s2 restarted\. 15 requests timed out since the outage began, none in the last \d+ s\. The system has recovered\.$/,
     );
     expect(lineOf(balancing, 20.1, '10s crash s2', '12s cut lb->s1', '20s heal')).toBe(
       'All faults are healed. 39 requests failed since the first fault.',
@@ -244,9 +244,9 @@ describe('a partition', () => {
   it('abridges a large side, servers first, also while the run plays', () => {
     const sides = 'clients,lb,s2,s3 | s1';
     expect(lineOf(balancing, 2, `1s partition ${sides}`)).toMatch(
-      /^A partition cut s1 off from lb, s2 and others\. /,
+      /^A partition cut s1 off from lb, s2 and 2 more\. /,
     );
-    expect(textOf(opening(sides))).toBe('A partition cut s1 off from lb, s2 and others.');
+    expect(textOf(opening(sides))).toBe('A partition cut s1 off from lb, s2 and 2 more.');
   });
 
   it('names only nodes that are drawn', () => {

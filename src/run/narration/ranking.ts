@@ -87,7 +87,7 @@ const RANKING: Readonly<Record<FactKind, Row>> = {
   leaderless: row('reaction', 'leaderless', 'warn'),
   unproven: row('requests', 'unproven', 'warn', { yieldsTo: ['unfinished'] }),
   errorCount: row('requests', 'healing', 'warn', { yieldsTo: DAMAGE }),
-  errorsStopped: row('requests', 'errorsStopped', 'warn', { yieldsTo: ['unfinished'] }),
+  errorsStopped: row('requests', 'errorsStopped', 'warn'),
   missedWork: row('reaction', 'reaction', 'warn'),
   risk: row('reaction', 'reaction', 'warn'),
   transition: row('reaction', 'reaction', 'warn', { yieldsTo: ['protocolEvent', 'explanation'] }),

@@ -1,17 +1,21 @@
 /** Tells a traffic spike. It gives no rate: cards and charts show the throughput, which is another number. */
 import type { Input } from '../../kernel/shared/input';
+import { sum } from '../../kernel/shared/numbers';
 import { US_PER_S } from '../../kernel/shared/time';
+import { ERROR_REASONS, type Span } from '../metrics/signals';
 import { clipsOf, type Clip } from '../shared/log';
 import { describeHealing, describeTarget } from './action-words';
 import { baselineBefore, type NarrationContext } from './context';
 import { affectedNodes, inputsIn } from './group-faults';
-import type { Opening } from './narration';
+import type { BriefSentence, NarrationPart, Opening } from './narration';
 import { claim, event, say } from '../shared/narration-parts';
 
 /** A shortfall among fewer expected requests than this may be noise. */
 const MIN_EXPECTED = 20;
 /** A spike counts as delivered when this share of its requests is sent. */
 const DELIVERED_SHARE = 0.5;
+/** Errors are compared with this time before a spike. Those of a spike may come this long after it, as timeouts. */
+const ERROR_SPAN_US = 3 * US_PER_S;
 
 export function isSpike({ action, args }: Input): boolean {
   return action === 'spike' && Number(args[0]) > 1;
@@ -22,23 +26,40 @@ export function describeSpike(context: NarrationContext): Opening | null {
   const { input, healedUs, alsoHealed } = context.action;
   if (!isSpike(input) || alsoHealed.length > 0) return null;
   const overlap = describeOverlap(context);
+  const effect = multipliesErrors(context) ? say`it multiplied the errors` : null;
+  const withEffect = (action: BriefSentence, parts: NarrationPart[]): Opening =>
+    effect
+      ? { parts: say`${parts}: ${effect}${overlap}`, action, remark: event(effect) }
+      : { parts: say`${parts}${overlap}`, action };
   if (healedUs !== null)
-    return {
-      parts: say`${describeHealing(input)}${overlap}`,
-      action: { ...event(describeHealing(input)), isOnlyLoad: true },
-    };
+    return withEffect({ ...event(describeHealing(input)), isOnlyLoad: true }, describeHealing(input));
   const sources = context.nodes.filter(({ id }) => affectedNodes(input).includes(id));
   const running = sources.filter(({ up, pauses }) => up && pauses === 0).map(({ id }) => id);
   if (sources.length > 0 && running.length === 0)
     return { parts: say`The spike has no effect`, action: claim(say`The spike has no effect`) };
   const began = say`A spike in traffic${describeTarget(input)} began`;
-  if (!fallsShort(context, running)) return { parts: say`${began}${overlap}`, action: event(began) };
+  if (!fallsShort(context, running)) return withEffect(event(began), began);
   const limit = 'each client waits for its response, which limits the rate';
   return {
     parts: say`${began}, but ${limit}`,
     action: event(began),
     remark: claim(say`${limit}`),
   };
+}
+
+/** Whether an earlier fault was failing requests already, and far more have failed per second since the spike began. */
+function multipliesErrors(context: NarrationContext): boolean {
+  const { input, healedUs, alsoOpen } = context.action;
+  const { atUs } = input;
+  const toUs = Math.min(context.nowUs, (healedUs ?? Infinity) + ERROR_SPAN_US);
+  const metrics = affectedNodes(input).flatMap((id) =>
+    ERROR_REASONS.map((reason) => `${id}.requests.${reason}`),
+  );
+  const rateIn = (span: Span): number => sum(metrics.map((metric) => context.rate(metric, span)));
+  const before = rateIn({ fromUs: Math.max(0, atUs - ERROR_SPAN_US), toUs: atUs });
+  const during = rateIn({ fromUs: atUs, toUs });
+  const isEnough = (during * (toUs - atUs)) / US_PER_S >= MIN_EXPECTED;
+  return alsoOpen.length > 0 && before > 0 && isEnough && during > 2 * before;
 }
 
 /** Explains the burst while two spikes hit the same clients; empty when no other spike has overlapped this one. */

@@ -20,6 +20,7 @@ const STEADY_MS = 3_000;
 /** The characters for which `e2e/panel-pairs.spec.ts` shows that the layout has room. */
 const LONGEST = 280;
 const WORDS_PER_SEC = 4;
+const VAGUE = /this fault|other faults? (is|are)|\w, \S+ and others|still has a fault/i;
 
 interface Frame {
   ms: number;
@@ -75,6 +76,7 @@ function watch(visit: Visit): Frame[] {
       ...(text === '' || text.length > LONGEST || /[{|}]/.test(text.replace(' | ', ''))
         ? ['its length or markup']
         : []),
+      ...(VAGUE.test(`${text} ${totals}`) ? ['a fault or a node has no name'] : []),
       ...(hasAction && !text.startsWith(action) && !isFirstViolation ? ['the action is missing'] : []),
       ...(isFirstViolation && !text.includes('(see why)') ? ['the violation is missing'] : []),
     ].map((problem) => `“${text}” But: ${problem}`);

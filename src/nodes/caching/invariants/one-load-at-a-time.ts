@@ -50,6 +50,7 @@ export const invariant = defineRawInvariant<Memo>({
   },
   check: ({ most }) => most <= 1,
   blames: ({ earlier }) => earlier,
+  metric: 'needlessLoads',
   brief: 'a key was loaded several times at once',
   says: ({ loads, most, key }) =>
     most <= 1

@@ -65,8 +65,8 @@ export const participantMetrics = {
     ),
     {
       to: 'users',
-      one: 'order has been open for over 3 s',
-      many: 'orders have been open for over 3 s',
+      one: 'order has been unfinished for over 3 s',
+      many: 'orders have been unfinished for over 3 s',
       rank: 1,
     },
   ),

@@ -135,6 +135,7 @@ function judgeRecovery(
     return [
       settled,
       { kind: 'unfinished', remainder, nodes, metrics },
+      requests.kind === 'errorsStopped' && requests,
       remainder.kind === 'harm' && measureWait(context, remainder),
     ];
   }

@@ -88,7 +88,7 @@ function clientsOf(context: NarrationContext, victims?: readonly string[]): Clie
     now,
     baseline,
     expectedMs,
-    errors: measureErrors(context, sources, now, baseline, beforeAction),
+    errors: measureErrors(context, sources, now, baseline),
   };
   return {
     context,
@@ -105,9 +105,8 @@ function measureErrors(
   sources: SignalSources,
   now: Signals,
   baseline: Signals,
-  beforeAction: Signals,
 ): Requests['errors'] {
-  const { startUs, actionUs, nowUs } = context;
+  const { startUs, nowUs } = context;
   const total = context.totalOf(endCounters(sources, ERROR_REASONS));
   if (total.count === 0) return null;
   const sharedReason = (count: number, sinceUs: number): ErrorReason =>
@@ -121,14 +120,6 @@ function measureErrors(
     quietUs: nowUs - lastEndUs({ context, sources }, ERROR_REASONS),
     isUsual:
       total.count >= usual / 2 && total.count <= limit(usual) && now.errors <= 2 * limit(baseline.errors),
-    isAsBefore:
-      context.action.healedUs === null &&
-      context.action.alsoOpen.length > 0 &&
-      total.count > total.sinceAction &&
-      now.fromUs >= actionUs &&
-      beforeAction.errors > 0 &&
-      total.sinceAction <= limit((beforeAction.errors * (nowUs - actionUs)) / US_PER_S) &&
-      now.errorRate <= 1.2 * beforeAction.errorRate,
   };
 }
 

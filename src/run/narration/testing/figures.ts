@@ -24,9 +24,10 @@ export interface NarrationSample {
 
 const WORDS = 'no one two three four five six seven eight nine ten'.split(' ');
 const NUMBER = String.raw`(?:\d[\d,.]*|${WORDS.slice(1).join('|')})`;
-const COUNT = `(${NUMBER}|no more)`;
+const COUNT = `(${NUMBER})`;
+const ACTION = String.raw`(?:the|this|your) (?!first)[\w -]+?`;
 /** What may follow a count: that it is the latest action's own, and a total. *In all* begins at the first input. */
-const PERIOD = String.raw`( since this \w+(?: began)?)?(?: since [a-z ]+)?(?: \((${NUMBER}) (in all|before it|since the first of these faults)\))?`;
+const PERIOD = String.raw`( since ${ACTION}(?= \(${NUMBER} (?:in all|since the first)))?(?: (?:since|before) [\w -]+?(?=[.,;:]| \(|$))?(?: \((${NUMBER}) (in all|since the first of these faults)\))?`;
 const TIME = String.raw`([\d.]+ m?s)`;
 const numberOf = (word: string): number =>
   WORDS.includes(word.toLowerCase()) ? WORDS.indexOf(word.toLowerCase()) : Number(word.replaceAll(',', ''));

@@ -28,7 +28,7 @@ function whereWords(shares: Amount['shares']): NarrationPart[] {
 function totalWords(scene: Scene, amount: Amount): NarrationPart[] {
   const { count, harm, shares, isGauge } = amount;
   const { told, period } = isGauge ? { told: count, period: [] } : splitTotal(scene, amount);
-  const why = harm.because === undefined || scene.tightness > 0 || told === 0 ? '' : `: ${harm.because}`;
+  const why = harm.because === undefined || scene.tightness > 0 ? '' : `: ${harm.because}`;
   return say`${countPart(told, harm.one, harm.many)}${told === count ? whereWords(shares) : []}${period}${why}`;
 }
 
@@ -95,16 +95,15 @@ export function damageWords(scene: Scene, fact: FactOf<'violation' | 'loss'>): S
   const short = isCounted ? briefForm(lost) : briefViolation(scene, told);
   let words = isCounted ? lost : violationWords(scene, told);
   // A count goes on growing, so it is not only earlier.
-  if (isOlder)
-    words =
-      told.metric === undefined
-        ? earlier(violationWords(scene, told, told.brief))
-        : say`${words} since the first fault`;
+  const isCounting = told.metric !== undefined;
+  const older = (parts: NarrationPart[]): NarrationPart[] =>
+    isCounting ? say`${parts} since the first fault` : earlier(parts);
+  if (isOlder) words = older(isCounting ? words : violationWords(scene, told, told.brief));
   const see = (text: string): NarrationPart => link(text, { event: told.event });
   return {
     parts: say`${words} ${see(told.isFinding || scene.tightness > 0 ? '(see why)' : '(see the first case)')}`,
     brief: {
-      parts: say`${isOlder ? earlier(short) : short} ${see('(see why)')}`,
+      parts: say`${isOlder ? older(short) : short} ${see('(see why)')}`,
       mayStay: true,
       violation: isOlder ? undefined : told.event,
     },

@@ -28,40 +28,43 @@ export function followsOtherFaults({ action: { input, firstFaultUs, healedUs }, 
 
 /**
  * Splits a total into the count that is told first, and the words that follow it, with their leading space. After
- * earlier faults that count is the action's own. The words say since when it counts, unless that is plain, and give the
- * larger total that the first chart or the whole run has.
+ * earlier faults that count is the action's own, if it has any. The words say since when it counts, unless that is plain,
+ * and give the larger total that the first chart or the whole run has. While the run plays no total shows that the
+ * effect is older than the action, so the words say it.
  */
 export function splitTotal(scene: Scene, total: Total): { told: number; period: NarrationPart[] } {
   const [{ action }, { count, sinceAction, own, inAll }] = [scene, total];
-  const sinceThis = ` since this ${actionNoun(action)}${action.healedUs === null ? '' : ' began'}`;
+  const noun = actionNoun(action, scene.tightness > 0);
   const overall = inAll > count ? running(` (${grouped(inAll)} in all)`) : [];
+  const began = action.healedUs === null ? '' : ' began';
+  const since = (isOlderToo: boolean): NarrationPart[] =>
+    say`${running(' since', isOlderToo ? ' before and after' : ' since')} ${noun}${began}`;
   if (followsOtherFaults(scene)) {
-    if (own === count) return { told: own, period: say`${sinceThis}${overall}` };
-    const whole = own === 0 ? 'before it' : inAll === count ? 'in all' : 'since the first of these faults';
-    return {
-      told: own,
-      period: say`${sinceThis}${running(` (${grouped(count)} ${whole})`)}`,
-    };
+    if (own === 0) return { told: count, period: say` before ${noun}${began}${overall}, not since` };
+    if (own === count) return { told: own, period: say`${since(inAll > own)}${overall}` };
+    const whole = inAll === count ? 'in all' : 'since the first of these faults';
+    return { told: own, period: say`${since(true)}${running(` (${grouped(count)} ${whole})`)}` };
   }
   const isChain = action.firstFaultUs < action.input.atUs;
   if (!isChain && inAll === count && count === sinceAction) return { told: count, period: [] };
-  const noun = actionNoun(action);
-  const since = isChain
-    ? ` since the first ${inAll > count ? 'of these faults' : 'fault'}`
-    : inAll > count
-      ? sinceThis
-      : ` since the ${noun} began`;
   // Without a count, "since" would suggest that it goes on.
-  const during = `${sinceAction > 0 ? ' during and after' : ' during'} the ${isChain ? 'faults' : noun}`;
+  const during = sinceAction > 0 ? ' during and after' : ' during';
   const isOver = action.healedUs !== null && action.alsoOpen.length === 0 && count > sinceAction;
-  return { told: count, period: say`${running(since, isOver ? during : since)}${overall}` };
+  if (!isChain)
+    return {
+      told: count,
+      period: say`${isOver ? say`${running(' since', during)} ${noun}${running(began)}` : since(inAll > count)}${overall}`,
+    };
+  const sinceFirst = ` since the first ${inAll > count ? 'of these faults' : 'fault'}`;
+  return {
+    told: count,
+    period: say`${running(sinceFirst, isOver ? `${during} the faults` : sinceFirst)}${overall}`,
+  };
 }
 
-/** `3 reads were stale` and `no more reads were stale`. While the run plays, the first is `reads were stale`. */
+/** `3 reads were stale`. While the run plays, that is `reads were stale`. */
 export function countPart(count: number, one: string, many = `${one}s`): NarrationPart {
-  return count === 0
-    ? { text: `no more ${many}` }
-    : running(countWords(count, one, many), uncounted(count, one, many));
+  return running(countWords(count, one, many), uncounted(count, one, many));
 }
 
 /** Marks a clause in the past tense as older than the action. */

@@ -37,8 +37,9 @@ function errorWords(scene: Scene, requests: Requests): NarrationPart[] {
   const { errors } = requests;
   if (!errors) return [];
   const { told, period } = splitTotal(scene, errors);
-  const reason = told === errors.count ? errors.reason : told > 0 ? errors.ownReason : 'failed';
-  const verb = VERBS[reason][told === 1 ? 'one' : 'many'];
+  const words = VERBS[told === errors.count ? errors.reason : errors.ownReason][told === 1 ? 'one' : 'many'];
+  // The earlier errors may be of another sort.
+  const verb = running(words, errors.inAll > told ? 'failed' : words);
   return say`${linked(requests, countPart(told, 'request'))} ${verb}${period.length > 0 ? period : running(' so far')}`;
 }
 
@@ -82,7 +83,7 @@ function idleWords(
 
 /** `, none in the last 3 s`; empty if the count has said that there was none since the action. */
 function quietWords(scene: Scene, { errors }: Requests): string {
-  if (!errors || errors.quietUs < US_PER_S || splitTotal(scene, errors).told === 0) return '';
+  if (!errors || errors.quietUs < US_PER_S || (followsOtherFaults(scene) && errors.own === 0)) return '';
   return `, none in the last ${Math.floor(errors.quietUs / US_PER_S)} s`;
 }
 
@@ -130,14 +131,17 @@ function ongoingWords(scene: Scene, { requests, mostHang }: FactOf<'errors'>, er
       : [];
   // The charts' window lags, so its rate would suggest that the errors go on.
   const isOngoing = errors.quietUs < PAUSE_US && now.errorRate > 0;
-  const isSame = isOngoing && followsOtherFaults(scene) && errors.isAsBefore;
   const rate = scene.tightness > 0 ? '' : errorRateWords(requests);
-  const detail = isSame ? ', no more often than before it' : isOngoing ? rate : quietWords(scene, requests);
+  const detail = isOngoing ? rate : quietWords(scene, requests);
   const parts = say`${count}${fallbacks.length > 0 ? fallbacks : running(detail)}`;
   if (!isOngoing || errors.own < 2) return lastingWords(parts, requests);
   // This tense is still true just after the last error.
   const verb = `have been ${VERBS[errors.ownReason].lately}`;
-  const end = isSame ? say`, but no more often than before this ${actionNoun(scene.action)}` : fallbacks;
+  const isOlderToo = followsOtherFaults(scene) && errors.count > errors.own;
+  const end =
+    isOlderToo && fallbacks.length === 0
+      ? say` since before ${actionNoun(scene.action, scene.tightness > 0)}`
+      : fallbacks;
   return {
     parts: scene.tightness > 1 ? say`requests${fromWords(requests.names)} ${verb}${end}` : parts,
     brief: { ...event(say`${linked(requests, { text: 'requests' })} ${verb}${end}`), isOngoing: true },

@@ -65,12 +65,7 @@ function otherFaultWords({ tightness }: Scene, frame: Frame, facts: readonly Fac
   const open = frame.open.filter(
     (fault) => fault.action === 'partition' || !affectedNodes(fault).every((id) => named.includes(id)),
   );
-  if (open.length === 0) return [];
-  return [
-    tightness > 1
-      ? say`${open.length === 1 ? 'another fault is' : 'other faults are'} active`
-      : describeOpenFaults(open),
-  ];
+  return open.length === 0 ? [] : [describeOpenFaults(open)];
 }
 
 /** All that follows the first sentence, in reading order. */
@@ -128,7 +123,8 @@ export function tellFacts(
   facts: readonly Fact[],
   measured: readonly Fact[],
 ): NarrationText {
-  const cause = facts.find(isCause);
+  // A kind's words on a node that is down take the place of a wait.
+  const cause = facts.find(isCause) ?? facts.find(({ kind }) => kind === 'downtime');
   const least = facts.slice(MIN_FACTS).findLast((fact) => fact !== cause);
   const levels = cause && !least ? TIGHTNESSES : TIGHTNESSES.slice(0, -1);
   const texts = levels
