@@ -54,7 +54,9 @@ describe('labels', () => {
     ['load-balancing', 'latency lb<->s1 200ms', 'Delay lb ↔ s1 by 200 ms'],
     ['load-balancing', 'loss lb->s1 20%', 'Lose 20 % on lb → s1'],
     ['load-balancing', 'partition lb,s1 | s2', 'Partition s2 from lb and s1'],
-    ['load-balancing', 'partition clients,lb,s1,s2,s3 | s4', 'Partition s4'],
+    ['load-balancing', 'partition clients,lb,s1,s2,s3 | s4', 'Partition s4 from the rest'],
+    ['load-balancing', 'partition clients,lb | s1,s2,s3,s4', 'Partition clients and lb from the rest'],
+    ['load-balancing', 'partition clients,lb,s1 | s2,s3,s4', 'Partition clients, lb and s1 from the rest'],
     ['load-balancing', 'drop lb->s1#17', 'Drop a message lb → s1'],
     ['load-balancing', 'do s3 drain', 'Drain (s3)'],
     ['load-balancing', 'heal', 'Heal everything'],
@@ -96,7 +98,7 @@ describe('labels', () => {
     const drawn = naming.nodes.filter(({ group, present }) => present && ['lb', 'servers'].includes(group));
     expect(others.length).toBeGreaterThan(drawn.length);
     expect(labelsOf(naming, `1s partition sessions | ${others.join()}`)).toEqual([
-      `Partition sessions from ${drawn.length} nodes`,
+      `Partition sessions from ${drawn[0].id}, ${drawn[1].id} and ${drawn.length - 2} more`,
     ]);
   });
 

@@ -219,6 +219,14 @@ function isOmitted(naming: Naming, id: string): boolean {
   return peers.length === 0 || peers.some((one) => hasCard(naming, one.id));
 }
 
+/** A side of a partition is never only counted: its first nodes are named. */
+function sideName(naming: Naming, ids: readonly string[]): string {
+  const names = [...new Set(ids.map((id) => drawnName(naming, id)))];
+  if (names.length <= MAX_LISTED) return names.join(' and ');
+  const others = names.slice(MAX_LISTED);
+  return `${names.slice(0, MAX_LISTED).join(', ')} and ${others.length > 1 ? `${others.length} more` : others[0]}`;
+}
+
 function partitionLabel(naming: Naming, sides: readonly string[][]): string {
   const named = sides.map((side) => {
     const drawn = side.filter((id) => !isOmitted(naming, id));
@@ -228,7 +236,7 @@ function partitionLabel(naming: Naming, sides: readonly string[][]): string {
   const rest =
     larger.length > MAX_LISTED &&
     naming.nodes.every(({ id }) => isOmitted(naming, id) || sides.some((side) => side.includes(id)));
-  return `Partition ${nodeList(naming, smaller)}${rest ? '' : ` from ${nodeList(naming, larger)}`}`;
+  return `Partition ${sideName(naming, smaller)} from ${rest ? 'the rest' : sideName(naming, larger)}`;
 }
 
 /** `@` is the target and `#` the amount. The actions that are left out have functions of their own. */
