@@ -86,6 +86,7 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
         height={card.height}
         aria-hidden="true"
         data-inside={id}
+        data-shown={details.cards[id]?.member}
         data-loading={details === NO_DETAILS || undefined}
         onClick={(event) => {
           replayClickedRequest(event, marks, members);

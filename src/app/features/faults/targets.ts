@@ -21,9 +21,12 @@ export interface Target {
   isRound: boolean;
 }
 
+/** The member that a group's card shows comes first. */
 function idsOf(element: Element): string[] {
   const { draws, member, selects } = (element as HTMLElement | SVGElement).dataset;
-  return (draws ?? member ?? selects ?? '').split(' ');
+  const shown = element.querySelector('[data-shown]')?.getAttribute('data-shown');
+  const ids = (draws ?? member ?? selects ?? '').split(' ');
+  return ids.toSorted((a, b) => Number(b === shown) - Number(a === shown));
 }
 
 function viewOf(element: Element | undefined): string {

@@ -89,6 +89,8 @@ export type Strip = { is: 'off' | 'on' | 'costs'; says: readonly string[] };
 
 /** Everything that an expanded card shows. */
 export type CardDetail = {
+  /** The one member that the card of a group shows. A fault that is aimed at the card hits it first. */
+  member?: string;
   /** A noun to put before a node id that does not explain itself: `lock server`. */
   noun?: string;
   strip?: Strip;

@@ -86,6 +86,7 @@ function events(card: Watched): LogRows {
 export const detail = defineDetail({
   kind: READ_MODEL,
   head: (seen) => ({
+    member: shownModel(seen).id,
     setting:
       seen.members.length > 1
         ? `${shownModel(seen).id}, 1 of ${seen.members.length} read models`
