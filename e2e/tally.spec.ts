@@ -8,5 +8,5 @@ test('live-voting: a tally is crashed from its card, and the display names its p
   await expect(node(page, 'display')).toContainText('Updates live.');
   await menu(page, node(page, 'tally1'), 'Crash');
   await expect(node(page, 'tally1')).toContainText('crashed');
-  await expect(node(page, 'display')).toContainText('No report of p1.');
+  await expect(node(page, 'display')).toContainText('Partition 1 lags.');
 });

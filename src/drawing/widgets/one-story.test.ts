@@ -194,7 +194,7 @@ describe.skipIf(process.env.FAULTLINE_LABS)('after a fault', async () => {
     const { run, session } = play(name, 'crash group');
     const [input] = inputsOf(session, await cardsOf(session, { ...run, opened: [{ id: 'group' }] }));
     const texts = flattenMarks(drawDetail(input)).flatMap((mark) => (mark.is === 'text' ? mark.text : []));
-    expect(texts).toEqual(expect.arrayContaining(['–', 'total lag']));
+    expect(texts).toEqual(expect.arrayContaining(['–', 'last known lag']));
   });
 
   it('only a router with a directory waits for a lookup', () => {

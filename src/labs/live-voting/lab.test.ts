@@ -58,7 +58,7 @@ describe('live voting', { timeout: 60_000 }, () => {
 
   it('after a crash, the display has no news, and the cards of the tallies agree with the chart', () => {
     const session = runFor(lab, 14, { inputs: ['9s..14s crash tally1'] });
-    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'No report of p1.' } });
+    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'Partition 1 lags.' } });
     const { world, model } = session.sim;
     const charted = world.metrics.gauges[model.catalog.places.get('votesWaiting')?.index ?? -1];
     expect(charted).toBeGreaterThan(5);

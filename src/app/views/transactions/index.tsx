@@ -184,7 +184,7 @@ function Locks({ board, node, followed, isFast }: LocksProps) {
       {!board.participants[index]?.up ? (
         <span className={styles.pill}>{isLocked ? 'down, still locked' : 'down'}</span>
       ) : isFast && claimants.at(0)?.standing !== 'blocked' ? (
-        <span className={styles.pill}>{held} locked</span>
+        <span className={styles.pill}>{held} in all</span>
       ) : (
         <LockHolder claimants={claimants} followed={followed} />
       )}

@@ -88,7 +88,9 @@ function bracketOver(
   if (matchingCells.length === 0) return [];
   const columns = matchingCells.map(({ column }) => column);
   // A cell with several runs records only the worst outcome, so those runs cannot be counted.
-  const count = matchingCells.every(({ runs }) => runs === 1) ? counted(matchingCells.length, 'run') : 'Runs';
+  // Nor can runs that reach the left edge, since earlier ones have scrolled out of view.
+  const isCountable = matchingCells.every(({ runs, column }) => runs === 1 && column > 0);
+  const count = isCountable ? counted(matchingCells.length, 'run') : 'Runs';
   const isMerged = matchingCells.some(({ effect }) => effect === 'merged');
   const more = isMerged ? ': one later run stands in' : fate === 'missed' ? ': their work is never done' : '';
   return [

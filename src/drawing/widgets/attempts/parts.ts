@@ -34,11 +34,11 @@ interface Scale {
 /** The widths reserved for the sidecar's label left of its calls, and for their count at the right. */
 const SIDECAR_WIDTHS = { proxy: 96, said: 84 };
 
-function inkOf({ end, try: attempt }: Lane['bars'][number], { isLate }: Lane): Ink {
-  if (isLate === true || end === 'timeout') return 'bad';
+function inkOf({ end, try: attempt }: Lane['bars'][number], { isLate }: Lane, { hasFailed }: Row): Ink {
+  if (isLate === true || end === 'timeout' || (hasFailed && end === undefined)) return 'bad';
   if (attempt > 1) return 'warn';
   if (end === 'error' || end === 'refused') return 'bad';
-  return end === 'cancelled' ? 'link' : 'acc';
+  return end === 'answer' ? 'acc' : 'link';
 }
 
 /**
@@ -66,7 +66,7 @@ function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale
     const x = Math.min(width - 4, Math.max(nextFreeX, xOf(bar.fromUs - row.fromUs)));
     const to = Math.max(x + 3, xOf((bar.untilUs ?? row.untilUs ?? nowUs) - row.fromUs) - 1.5);
     nextFreeX = to + 2;
-    const [ink, isWasted] = [inkOf(bar, one), bar.try > 1 && bar.end === 'cancelled'];
+    const [ink, isWasted] = [inkOf(bar, one, row), bar.try > 1 && bar.end === 'cancelled'];
     const words = barHeight >= 13 && bar.says !== undefined ? bar.says.split('|') : [];
     const textStyle = {
       ink: isWasted ? ink : ink === 'link' ? 'ink' : 'on-acc',

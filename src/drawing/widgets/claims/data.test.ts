@@ -42,6 +42,6 @@ describe('in free play', { timeout: 60_000 }, () => {
 
   itIn('partitioned-log')('a lag that the coordinator cannot know is a dash', async () => {
     const group = await cardAt('partitioned-log', '4s crash controller', 8, { id: 'group' });
-    expect(group?.said).toEqual({ value: '–', says: 'total lag' });
+    expect(group?.said).toEqual({ value: '–', says: 'last known lag' });
   });
 });

@@ -69,7 +69,10 @@ function noteOf(
   if (errors || timeouts) return remark('hurts', errors ? 'these requests fail' : 'these time out');
   const open = fleet.servers[fleet.candidates.findIndex((one) => one.id === id)].inFlight;
   const others = (fleet.inFlight - open) / (fleet.servers.length - 1);
-  if (open >= Math.max(BEHIND.least, BEHIND.times * others) && weight > 0.6)
+  const backlog = Math.max(BEHIND.least, BEHIND.times * others);
+  // Requests that an earlier fault has lost stay in flight, so the recent ones must wait too.
+  const isBehind = open >= backlog && own.length - ends.length >= Math.min(backlog, own.length);
+  if (isBehind && weight > 0.6)
     return LOAD_AWARE.includes(params.strategy)
       ? remark('hurts', 'far behind')
       : remark('hurts', 'far behind, but gets its share', 'far behind');

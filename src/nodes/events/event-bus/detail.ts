@@ -28,9 +28,9 @@ function underWay(seen: Watched): LogList {
   return {
     is: 'log',
     form: 'list',
-    name: own?.isMissing ? 'at your read' : 'not delivered',
+    name: own?.isMissing ? 'at your read' : 'to deliver',
     entries,
-    empty: 'no payment',
+    empty: 'nothing waits',
     // The bus also holds other events, and events for other subscribers.
     ...(entries.length > 1 && {
       said: { value: entries.length < NEWEST ? entries.length : `${NEWEST}+`, says: 'payments' },

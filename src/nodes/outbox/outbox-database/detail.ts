@@ -104,7 +104,9 @@ const parcels: Row = (all) => {
     if (count > 1) return { state: 'harm', text: `${count}×` };
     return { state: count === 1 ? 'settled' : trouble === 'lost' ? 'gap' : 'due' };
   });
-  const lost = counted(entries.filter(({ state }) => state === 'gap').length, 'order');
+  const gaps = entries.filter(({ state }) => state === 'gap');
+  // If the row begins with a lost order, earlier ones are out of view, and a count would be too low.
+  const lost = entries.at(0)?.state === 'gap' ? 'orders' : counted(gaps.length, 'order');
   const note =
     noteOver(entries, 'gap', [`${lost} never shipped`], 'hurts') ??
     noteOver(entries, 'harm', ['shipped more than once'], 'hurts');

@@ -12,7 +12,8 @@ import {
 } from '../partition-seen';
 import { lagOf } from './state';
 
-const LAG = 'total lag';
+/** The coordinator learns the ends of the logs later than the rows show them, so its count can be lower. */
+const LAG = 'last known lag';
 
 function committedRow(one: SeenPartition): LogRow[] {
   const { reader, done, committed, isDown, next } = one;

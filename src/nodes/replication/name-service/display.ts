@@ -20,8 +20,8 @@ function summary(state: NameServiceState): NodeSummary {
   return {
     headline: {
       value: percentAt(state, leader),
-      unit: `% sent to ${leader || 'nobody'}`,
-      help: 'the fraction of users whose lookup returns this region; the others get another region',
+      unit: `% weight for ${leader || 'nobody'}`,
+      help: 'the share of new lookups that return this region; users keep a cached address until it expires',
     },
     chip: worst
       ? { text: `${worst.label} ${worst.text}`, tone: worst.tone }

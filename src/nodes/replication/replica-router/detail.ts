@@ -197,7 +197,7 @@ function readArrows(seen: Router): Arrow[] {
   return seen
     .named(seen.params.replicas)
     .filter(({ id }) => servers.includes(id) && areConnected(world, node.id, id))
-    .map(({ id }) => ({ from: node.id, to: id, text: 'reads', look: 'asks' }));
+    .map(({ id }) => ({ from: node.id, to: id, text: 'reads', look: 'asks', fansOut: true }));
 }
 
 function arrows(seen: Router): Arrow[] {

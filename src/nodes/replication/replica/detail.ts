@@ -59,7 +59,7 @@ function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Co
   const hasAll = own === primary && former !== undefined && saved > 0 && saved <= former.kept;
   return (
     noteOver(entries, 'harm', ['users were told “saved”'], 'hurts') ??
-    noteOver(entries, 'gap', ['not replicated'], 'hurts') ??
+    noteOver(entries, 'gap', ['lost in the failover', 'lost'], 'hurts') ??
     (hasAll ? { from: saved - 2, to: saved, words: ['has every acknowledged write'] } : undefined) ??
     noteOver(entries, 'tentative', own === primary && own.isUp ? UNCONFIRMED : ['never acked']) ??
     noteOver(entries, 'fresh', ['acked, not yet replicated', 'not yet sent'], 'warns')

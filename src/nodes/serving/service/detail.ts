@@ -54,7 +54,7 @@ function labelledValueOf({ rate }: Service): LabelledValue {
 
 function head(seen: Service): Pick<CardDetail, 'setting' | 'said'> {
   const { shows } = seen;
-  if (shows.includes('load') && isUnused(seen)) return { setting: 'not in use', said: NO_NUMBER };
+  if (shows.includes('load') && isUnused(seen)) return { setting: 'idle', said: NO_NUMBER };
   if (shows.includes('health') || shows.includes('hops')) return { said: NO_NUMBER };
   const isTold = ['load', 'sampling', 'connections'].some((part) => shows.includes(part));
   return {

@@ -20,6 +20,7 @@ export function statusOf({ reports, lookedAtUs }: DisplayState): Status {
   if (open.length < all[0].partitions)
     return { text: `not final · waits for ${namesOf(open)}`, tone: 'warn' };
   const old = open.filter((partition) => lookedAtUs - (reports.get(partition)?.atUs ?? 0) > OLD_US);
-  if (old.length > 0) return { text: `stale · no report of ${namesOf(old)}`, tone: 'warn' };
+  const behind = old.length === 1 ? `partition ${old[0]} lags` : `${old.length} partitions lag`;
+  if (old.length > 0) return { text: `stale · ${behind}`, tone: 'warn' };
   return { text: 'still counting', tone: 'calm' };
 }

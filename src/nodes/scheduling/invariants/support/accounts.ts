@@ -192,7 +192,11 @@ export function readAccounts(all: Accounts, world: SeenWorld, changed: readonly 
   const minute = Math.floor(world.nowUs / US_PER_S);
   if (world.nowUs % US_PER_S > US_PER_S / 2 && all.leaders.get(minute)) return;
   const leader = world.nodes.find((node) => node.pauses === 0 && stateOf(node, SCHEDULER)?.lanes);
-  keep(all.leaders, minute, leader?.id ?? '');
+  // A scheduler that cannot read the job store launches nothing, but it holds the lease all the same.
+  const holder = world.nodes.find(
+    (node) => node.up && node.pauses === 0 && stateOf(node, SCHEDULER)?.leasing.lease.mode === 'holding',
+  );
+  keep(all.leaders, minute, (leader ?? holder)?.id ?? '');
   if (!leader) return;
   all.catchUp = leader.params.catchUp as CatchUp;
   all.forbidsOverlap = leader.params.overlap === 'forbid' && leader.params.randomNames !== true;
