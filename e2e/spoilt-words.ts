@@ -30,18 +30,12 @@ export function spoiltWords(page: Page): Promise<string[]> {
           });
         },
       );
-      // The age of an example is a tag that sits on the card's top edge.
-      const topOf = (element: Element): number => (element.closest('[data-age]') ? edge.top - 12 : edge.top);
       return words
         .filter(
           (a) =>
             a.size < 12 ||
-            Math.min(
-              a.left - edge.left,
-              edge.right - a.right,
-              a.top - topOf(a.element),
-              edge.bottom - a.bottom,
-            ) < 1 ||
+            Math.min(a.left - edge.left, edge.right - a.right, a.top - edge.top, edge.bottom - a.bottom) <
+              1 ||
             words.some(
               (b) =>
                 a.element !== b.element &&

@@ -161,7 +161,9 @@ export class HostedRun {
 
   /** What the cards share with the charts and the narration of the last snapshot. */
   get screen(): ScreenContext {
-    return { step: this.charts.step, example: this.snapshots.narrator?.example };
+    const { step } = this.charts;
+    const isFreePlay = !step || this.session.playheadUs > step.untilUs;
+    return { step, example: this.snapshots.narrator?.example, isFreePlay };
   }
 
   setChartContext(context: ChartContext): void {

@@ -15,6 +15,6 @@ export async function renderStill(
   session.advance(requireFinite(us));
   run.showAtSpeed(speed);
   const narration = narrate(session, run.charts);
-  const screen = { step: run.charts.step, example: narration?.example };
+  const screen = { ...run.screen, example: narration?.example };
   return opened ? { narration, details: await detailsOf(session, opened, onLoading, screen) } : { narration };
 }

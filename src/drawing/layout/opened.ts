@@ -209,7 +209,7 @@ export function openedColumns(slots: Slots, room: LayoutSpace, smallLevel: Small
       const slot = column.slots[i];
       const x = (edges[lane]?.[0] ?? 0) + ((widths[lane] ?? 0) - body.width) / 2;
       if (!slot) continue;
-      // Rounding must not lift the first card into the room for the age of its example.
+      // Rounding must not lift the first card above its column.
       const y = Math.max(column.low, (centres.get(slot) ?? 0) - body.height / 2);
       placed.set(slot, { ...body, body, x, y });
     }
@@ -249,9 +249,9 @@ export function openedRows(slots: Slots, room: LayoutSpace): OpenedFit {
   // Two cards that ask for extra distance get it, so that their messages keep clear of a fault's label.
   const isApart = isPair && slots.lanes.flat().some((slot) => openedIn(slot)?.apart);
   const gap = isMany ? MANY.gap : isApart ? PHONE.apart : PHONE.gap;
-  // The age of an example stands on the top edge of an expanded card.
-  const forAge = slots.lanes[0]?.some(openedIn) ? INSET / 2 : 0;
-  const taken = forAge + collapsedRows * HEIGHTS.name + (slots.lanes.length - 1) * gap;
+  // The tag of a fault stands on the top edge of an expanded card.
+  const forTag = slots.lanes[0]?.some(openedIn) ? INSET / 2 : 0;
+  const taken = forTag + collapsedRows * HEIGHTS.name + (slots.lanes.length - 1) * gap;
   const free = (isPair ? PAIR_HEIGHT : PHONE.share) - taken;
   const heightOf = (share: number): number =>
     Math.max(
@@ -264,7 +264,7 @@ export function openedRows(slots: Slots, room: LayoutSpace): OpenedFit {
   const [placed, edges] = [new Map<Slot, PlacedBody>(), [] as [number, number][]];
   for (const row of lanes) {
     const height = Math.max(...row.bodies.map((body) => body.height));
-    const y = (edges.at(-1)?.[1] ?? INSET / 2 + forAge - gap) + gap;
+    const y = (edges.at(-1)?.[1] ?? INSET / 2 + forTag - gap) + gap;
     edges.push([y, y + height]);
     for (const [i, body] of row.bodies.entries()) {
       const slot = row.slots[i];

@@ -13,7 +13,7 @@ import { cardSummary } from '../diagram/group-summary';
 import { partitionLineOf } from '../diagram/partition-line';
 import { sceneOf, type Scene } from '../diagram/scene';
 import { drawArrows, replacedLinks } from '../widgets/arrows';
-import { drawAge, drawPhone, headY, describeDetail } from '../widgets/card';
+import { drawPhone, headY, describeDetail } from '../widgets/card';
 import { widgetsOf } from '../widgets/renderers';
 import { flattenMarks, box, ORIGIN, text, type Mark } from '../widgets/marks';
 import { diamond } from '../widgets/icons';
@@ -114,7 +114,7 @@ export function drawCard(snapshot: DiagramSnapshot, card: Card): StillPart {
   const parts = LIST_INTRO_END.test(sentence) ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
   const text = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
   return {
-    marks: [...body, ...flattenMarks([...(phone ?? [...glyph, ...marks]), ...drawAge(cardInput)], card)],
+    marks: [...body, ...flattenMarks(phone ?? [...glyph, ...marks], card)],
     lacks,
     says: [`${id}: ${[phone ? '' : head, text].filter(Boolean).join('; ')}`],
   };

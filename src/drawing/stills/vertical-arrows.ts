@@ -3,7 +3,6 @@ import type { Arrow } from '../../protocol/messages';
 import { widthOf } from '../text/text-width';
 import { arrowMarks } from '../widgets/arrows';
 import { disc, text, type Ink, type Mark, type TextStyle } from '../widgets/marks';
-import { dimmed } from '../widgets/dim';
 import { inkOf } from '../widgets/icons';
 import { wrapText } from '../widgets/text';
 import type { Card } from '../layout/types';
@@ -128,7 +127,7 @@ export function layOutVerticalArrows(all: readonly ColumnArrow[], left: number, 
           ),
         ),
       ];
-      return arrow.isPast ? dimmed(marks) : marks;
+      return marks;
     });
   return { height, draw };
 }

@@ -7,7 +7,6 @@ import { widthOf } from '../text/text-width';
 import type { Box, Point } from '../geometry';
 import type { Card } from '../layout/types';
 import { disc, group, line, outline, text, type Ink, type PathSegment, type Mark } from './marks';
-import { dimmed } from './dim';
 import { cross, inkOf, itemMarks, itemWidth } from './icons';
 import { fitText } from './text';
 
@@ -131,7 +130,6 @@ function noteOf(
  * @param room the height of its row; for a vertical arrow, the width available to its right
  */
 export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.noted): Mark[] {
-  if (arrow.isPast) return dimmed(arrowMarks(from, to, { ...arrow, isHeavy: false, isPast: false }, room));
   const [length, middle] = [Math.abs(to.x - from.x), along(from, to, 0.5)];
   const marks = shaft(from, to, arrow);
   if (length < PILL_HEIGHT) {
@@ -251,7 +249,7 @@ export function replacedLinks(
   // A member that is absent has no card, but its links are drawn with those of its group.
   const shownAs = (id: string): string =>
     cardOf(cards, id) ? id : (nodes.find((one) => one.id === id)?.group ?? id);
-  const lostArrows = arrows.filter(({ fate, isCut, isPast }) => fate === 'lost' && !isCut && !isPast);
+  const lostArrows = arrows.filter(({ fate, isCut }) => fate === 'lost' && !isCut);
   return links.flatMap(({ from, to }, link): [number, boolean][] => {
     const isAmong = (some: readonly Arrow[]): boolean => hasArrows(some, cards, shownAs(from), shownAs(to));
     return isAmong(arrows) ? [[link, isAmong(lostArrows)]] : [];
@@ -306,7 +304,7 @@ const FATE_SENTENCES = {
 };
 
 /** Describes an arrow for screen readers. */
-export function describeArrow({ from, to, text: wordings, fate, note, isPast }: Arrow): string {
+export function describeArrow({ from, to, text: wordings, fate, note }: Arrow): string {
   const why = note ? ` (${note.split('|')[0]})` : '';
-  return `${isPast ? 'Earlier, ' : ''}${from} to ${to}: ${wordings.split('|')[0]}${why}.${fate ? FATE_SENTENCES[fate] : ''}`;
+  return `${from} to ${to}: ${wordings.split('|')[0]}${why}.${fate ? FATE_SENTENCES[fate] : ''}`;
 }

@@ -7,7 +7,7 @@ import { FLAT_CARD } from '../layout/sizes';
 import { deadNoteMarks } from './dead-note';
 import { ALARM_INKS, dimmed } from './dim';
 import { rendererOf, widgetsOf } from './renderers';
-import { around, box, group, text, type Ink, type Mark, type TextStyle } from './marks';
+import { box, group, text, type Ink, type Mark, type TextStyle } from './marks';
 import { withStrip } from './strip';
 import { widthOf } from '../text/text-width';
 import { nodeLook } from '../node-look';
@@ -176,7 +176,7 @@ export function drawDetail(input: CardInput): Mark[] {
   const phone = drawPhone(input);
   if (phone) return phone;
   const { summary, details, width, height } = input;
-  const { widgets = [], strip, past, dead } = details.cards[summary.id] ?? {};
+  const { widgets = [], strip, dead } = details.cards[summary.id] ?? {};
   const side = widgets.map((one) => rendererOf(one)?.headSide?.(one)).find(Boolean);
   const flatBelow = widgets.map((one) => rendererOf(one)?.flatBelow).find(Boolean) ?? FLAT_CARD.height;
   const isFlat = height < flatBelow && width >= FLAT_CARD.width;
@@ -202,28 +202,14 @@ export function drawDetail(input: CardInput): Mark[] {
   // A dead node keeps what it has on disk, and the marks of what it has lost, but no colour of work in progress.
   const body = nodeLook(summary).isDimmed ? dimmed(drawn, ALARM_INKS) : drawn;
   const note = dead ? deadNoteMarks(dead, room, drawn) : [];
-  return [...head, ...(past ? dimmed(body) : body), ...note, ...stripMarks];
-}
-
-/** Draws the age of the card's example, on the card's top edge, so that it takes no room from the content. */
-export function drawAge({ summary, details, width }: CardInput): Mark[] {
-  const { age = [] } = details.cards[summary.id] ?? {};
-  const style: TextStyle = { size: 12, ink: 'ink', align: 'middle' };
-  // Arrows from above come in at the middle, so the age then keeps to the corner.
-  const isInCorner = details.arrows.some(({ to, across }) => to === summary.id && across !== undefined);
-  const words = isInCorner ? age.slice(-1) : age;
-  const x = isInCorner ? PAD + widthOf(words.at(0) ?? '', style) / 2 : width / 2;
-  return fitText(words, { x, y: -3 }, width - 2 * RESERVED.button - PAD, style).flatMap((label) => [
-    box(around(label, widthOf(label.text, style) + PAD, 17), 9, { fill: 'ground', stroke: 'link', thick: 1 }),
-    label,
-  ]);
+  return [...head, ...body, ...note, ...stripMarks];
 }
 
 /** Describes the detail for screen readers: the header, then a sentence and list entries for each widget. */
 export function describeDetail(input: CardInput): (readonly string[])[] {
   const { state, said } = headerOf(input);
-  const { widgets = [], strip, age, dead } = input.details.cards[input.summary.id] ?? {};
-  const head = [state, said && labelledValueText(said), strip?.says[0], age?.[0]].filter(Boolean).join('; ');
+  const { widgets = [], strip, dead } = input.details.cards[input.summary.id] ?? {};
+  const head = [state, said && labelledValueText(said), strip?.says[0]].filter(Boolean).join('; ');
   return [
     [head],
     ...widgets.map((one) => rendererOf(one)?.describe(one, input.details.nowUs) ?? []),

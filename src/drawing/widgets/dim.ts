@@ -1,4 +1,4 @@
-/** Turns a drawing grey, for what is past and for a node that is down. Pure. */
+/** Turns a drawing grey, for a node that is down. Pure. */
 import type { Ink, Mark } from './marks';
 
 const BACKGROUNDS: readonly Ink[] = ['ground', 'panel', 'raised', 'hover', 'line', 'line2'];

@@ -17,16 +17,13 @@ import { waitAt } from '../../run/why/waits';
 import { PLAIN_GRID } from '../../scenario/lab/signals';
 import { loadAllParts } from '../../scenario/model/parts';
 import { cardSummary } from '../diagram/group-summary';
-import { drawAge, drawDetail, type CardInput } from './card';
+import { drawDetail, type CardInput } from './card';
 import { flattenMarks } from './marks';
 import { loadRenderers } from './renderers';
 import { detailsRequestOf } from './testing/look';
 
 const SEEDS = isLong ? [1, 2, 3] : [1];
-const [WIDE, NARROW] = [
-  { width: 530, height: 430 },
-  { width: 150, height: 200 },
-];
+const WIDE = { width: 530, height: 430 };
 
 await loadAllParts();
 
@@ -35,7 +32,7 @@ const chartWindow = (session: Session, { scope }: VariantRun): Span => signalsNo
 async function cardsOf(session: Session, run: VariantRun): Promise<DetailsView> {
   const example = narrate(session, { scope: run.scope, step: null })?.example;
   const request = detailsRequestOf(run.lab, session, run.opened);
-  const details = await detailsOf(session, request, () => undefined, { example });
+  const details = await detailsOf(session, request, () => undefined, { example, isFreePlay: true });
   await loadRenderers(details);
   return details;
 }
@@ -107,22 +104,16 @@ function printedRates(session: Session, details: DetailsView): Map<string, strin
   return rates;
 }
 
-function examplesWithoutAge(session: Session, details: DetailsView, window: Span): string[] {
-  return inputsOf(session, details).flatMap((input) => {
-    const { id } = input.summary;
-    const { follows, period, age, widgets = [] } = details.cards[id] ?? {};
-    // Such as the card of a dead node, which shows no example at all.
-    if (widgets.length === 0) return [];
-    if (follows !== undefined && !period && !age) return `${id} follows ${follows}, and does not say when`;
-    const isOld = (period?.untilUs ?? Infinity) < window.fromUs;
-    return isOld && drawAge({ ...input, ...NARROW }).length === 0
-      ? `${id} shows an old example without its age`
-      : [];
-  });
+function undatedExamples({ cards }: DetailsView): string[] {
+  return Object.entries(cards).flatMap(([id, card]) =>
+    card?.follows !== undefined && card.widgets.length > 0 && !card.period
+      ? `${id} follows ${card.follows}, and does not say when`
+      : [],
+  );
 }
 
 it.each(everyNth(await variantRuns(), 9, 4))(
-  '$name: rates cover the window of the charts, and old examples show their age',
+  '$name: rates cover the window of the charts, and examples have a period',
   async (run) => {
     const flaws: string[] = [];
     for (const seed of SEEDS) {
@@ -143,11 +134,7 @@ it.each(everyNth(await variantRuns(), 9, 4))(
               ? `${key} went from${before} to${value} in one window`
               : [];
           });
-          for (const flaw of [
-            ...wrongRates(session, window),
-            ...moved,
-            ...examplesWithoutAge(session, details, window),
-          ])
+          for (const flaw of [...wrongRates(session, window), ...moved, ...undatedExamples(details)])
             flaws.push(`seed ${seed}, ${inputs.join('; ')}, at ${sec + offset} s: ${flaw}`);
         }
       }
@@ -174,18 +161,18 @@ describe.skipIf(process.env.FAULTLINE_LABS)('after a fault', async () => {
     expect([await waits('isolate db'), await waits('cut app<->cache')]).toEqual([true, false]);
   });
 
-  it('an error on a phone fades once the charts show no more errors', async () => {
+  it('an error on a phone is gone once the charts show no more errors', async () => {
     const { run, session } = play('scaling/vertical', 'isolate clients', '9s heal');
     const phones = [];
     for (const sec of [9, 14]) {
       session.advance(sec * US_PER_S);
       const screen = (await cardsOf(session, run)).cards.clients?.widgets.find((one) => one.is === 'screen');
       const { errors } = signalsNow(session, run.scope, PLAIN_GRID);
-      phones.push([screen?.verdict?.stress, errors > 0, screen?.past === true]);
+      phones.push([screen?.verdict?.stress === 'hurts', errors > 0]);
     }
     expect(phones).toEqual([
-      ['hurts', true, false],
-      ['hurts', false, true],
+      [true, true],
+      [false, false],
     ]);
   });
 

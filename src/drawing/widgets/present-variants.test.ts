@@ -1,4 +1,4 @@
-/** In every variant, what a card shows in colour holds now: after an input, in an outage, and after a spike. */
+/** In every variant, what a card shows holds now: in an outage, and after a spike. */
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { sessionOf } from '../../labs/testing/runs';
@@ -22,26 +22,14 @@ type Card = NonNullable<DetailsView['cards'][string]>;
 const cardsOf = ({ cards }: DetailsView): [string, Card][] =>
   Object.entries(cards).flatMap(([id, card]): [string, Card][] => (card?.widgets.length ? [[id, card]] : []));
 const phonesOf = ({ widgets }: Card) => widgets.filter((one) => one.is === 'screen');
-const isLit = (card: Card): boolean => !card.past && !phonesOf(card).some(({ past }) => past);
 const isGoodNews = (card: Card): boolean => phonesOf(card).some(({ verdict }) => verdict?.stress === 'calm');
-
-/** An example just before the input may be its victim, so only a diagram without bad news on a phone is judged. */
-function litBefore(details: DetailsView, inputUs: number): string[] {
-  const cards = cardsOf(details);
-  if (cards.some(([, card]) => phonesOf(card).length > 0 && !isGoodNews(card))) return [];
-  return cards.flatMap(([id, card]) =>
-    isLit(card) && (card.period?.untilUs ?? Infinity) < inputUs
-      ? `${id} lights an example from before the input`
-      : [],
-  );
-}
 
 function successes(details: DetailsView): string[] {
   return cardsOf(details).flatMap(([id, card]) => {
     const rows = card.widgets.flatMap((one) =>
       one.is === 'attempts' && one.form === 'parts' ? one.rows : [],
     );
-    const hasSucceeded = isLit(card) && rows.some((row) => !row.hasFailed && row.untilUs !== undefined);
+    const hasSucceeded = rows.some((row) => !row.hasFailed && row.untilUs !== undefined);
     const hasEnded = card.period?.untilUs !== undefined;
     return hasSucceeded || (hasEnded && isGoodNews(card))
       ? `${id} shows a success, and nothing succeeds`
@@ -86,7 +74,7 @@ describe.each(everyNth(all, 12))('the cards of $name', ({ lab, lesson, variant }
   const opened = diagramOf(lab, lesson, knobReaderOf(start), variant.id)?.opened ?? [];
   const lookAt = (session: Session, sec: number): Promise<DetailsView> => {
     session.advance(usAt(INPUT_SEC + sec));
-    return detailsAt(session, detailsRequestOf(lab, session, opened));
+    return detailsAt(session, detailsRequestOf(lab, session, opened), { isFreePlay: true });
   };
 
   describe.runIf(clients.length > 0 && opened.length > 0)('show the present', () => {
@@ -95,7 +83,6 @@ describe.each(everyNth(all, 12))('the cards of $name', ({ lab, lesson, variant }
         knobs,
         inputs: clients.map(({ id }) => `${timeOf(INPUT_SEC)} isolate ${id}`),
       });
-      const early = await lookAt(session, 0.3);
       const late = await lookAt(session, 6);
       const count = (end: string): number =>
         clients.reduce(
@@ -104,13 +91,13 @@ describe.each(everyNth(all, 12))('the cards of $name', ({ lab, lesson, variant }
           0,
         );
       const isOutage = count('completed') === 0 && count('timedOut') > 0;
-      expect([...litBefore(early, usAt(INPUT_SEC)), ...(isOutage ? successes(late) : [])]).toEqual([]);
+      expect(isOutage ? successes(late) : []).toEqual([]);
     });
 
     it('in a spike and after it', async () => {
       const inputs = [`${timeOf(INPUT_SEC)} spike ${clients[0].group} 10x ${timeOf(SPIKE_SEC)}`];
       const session = sessionOf(lab, { knobs, inputs });
-      const flaws = litBefore(await lookAt(session, 0.1), usAt(INPUT_SEC));
+      const flaws: string[] = [];
       for (const sec of [0, 0.6, 1.3])
         flaws.push(...overloadFlaws(session, await lookAt(session, SPIKE_SEC + sec)));
       expect(flaws).toEqual([]);

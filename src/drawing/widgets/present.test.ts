@@ -72,11 +72,10 @@ function isCut(session: Session, from: string, to: string): boolean {
 function flawsOfLinks(session: Session, { arrows, wires }: DetailsView): string[] {
   const hasDeadEnd = (from: string, to: string): boolean => isDead(session, from) || isDead(session, to);
   return [
-    ...arrows.flatMap(({ from, to, text, fate, isPast }) => {
+    ...arrows.flatMap(({ from, to, text, fate }) => {
       const name = `“${text}” from ${from} to ${to}`;
       if (fate === 'lost') return [];
-      if (hasDeadEnd(from, to))
-        return isPast || (fate && !isDead(session, from)) ? [] : `${name} has a dead end`;
+      if (hasDeadEnd(from, to)) return fate && !isDead(session, from) ? [] : `${name} has a dead end`;
       return from !== to && isCut(session, from, to) ? `${name} crosses a cut` : [];
     }),
     ...wires.flatMap(({ from, to }) =>
@@ -97,16 +96,16 @@ function flawsOfCards(session: Session, details: DetailsView, lookSec: number): 
     );
     const isLit = !card.strip && inks.some((ink) => ink === 'acc' || ink === 'ok');
     const showsSuccess = card.widgets.some(
-      (one) => one.is === 'screen' && one.verdict?.stress === 'calm' && one.items.length > 0 && !one.past,
+      (one) => one.is === 'screen' && one.verdict?.stress === 'calm' && one.items.length > 0,
     );
     const hasPlaceholder = card.widgets.some(
       (one) => one.is === 'log' && (one.form === 'row' ? one.rows : [one]).some(({ off }) => off),
     );
-    const isLongCutOff = isCut(session, id, id) && lookSec > LAST_FAULT_SEC + 3;
+    const isLongAfter = lookSec > LAST_FAULT_SEC + 3;
     return [
       ...flawsOfMarks(drawn, CARD).map((flaw) => `${id}: ${flaw}`),
       ...(isDead(session, id) && (isLit || hasPlaceholder) ? [`${id} is down, and looks active`] : []),
-      ...((isDead(session, id) || isLongCutOff) && showsSuccess
+      ...((isDead(session, id) || isCut(session, id, id)) && isLongAfter && showsSuccess
         ? [`${id} gets nothing, and shows success`]
         : []),
     ];
@@ -135,7 +134,9 @@ describe.each(labs)('the cards of the lab $id', ({ lab, lesson }) => {
       for (const sec of LOOKS_SEC) {
         session.advance(Math.round(sec * lab.scenario.pace * US_PER_S));
         for (const cards of [opened, everyNode]) {
-          const details = await detailsAt(session, detailsRequestOf(lab, session, cards));
+          const details = await detailsAt(session, detailsRequestOf(lab, session, cards), {
+            isFreePlay: true,
+          });
           for (const flaw of [
             ...flawsOfLinks(session, details),
             ...flawsOfCards(session, details, sec),

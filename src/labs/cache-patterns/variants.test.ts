@@ -68,7 +68,7 @@ it.each(
 it.each([2.4, 2.8, 3.5])('draws no lost message as current once the cache is back, at %d s', (toSec) => {
   const { arrows } = detailsOf(playVariant(lab, lesson, 'cache-aside', { figure: { toSec } }).session);
   expect(arrows).not.toEqual([]);
-  expect(arrows.filter(({ fate, isPast }) => fate === 'lost' && !isPast)).toEqual([]);
+  expect(arrows.filter(({ fate }) => fate === 'lost')).toEqual([]);
 });
 
 it('draws an update in place of the delete', () => {

@@ -4,7 +4,7 @@ import { includes, isNewer, promises } from '../../patterns/consistency/index';
 import { findOperation } from '../display/details/asked-operation';
 import type { Watched } from '../display/details/contract';
 import { areConnected } from '../display/details/reach';
-import { sentOf } from '../display/details/sent';
+import { heldUs, sentOf } from '../display/details/sent';
 import { enforcementOf, type Enforcement } from './enforcement';
 import { ROAMING_CLIENT } from './kinds';
 import type { ConsistencyMessages } from './messages';
@@ -100,7 +100,7 @@ export function followedVisit(seen: Watched): Visit | undefined {
     seen,
     enforcementOf(seen),
   ];
-  const stepUs = HELD.sec * secondUs;
+  const stepUs = heldUs(seen, HELD.sec);
   const stepOf = ({ then }: Visit): number => Math.floor(then.toldUs / stepUs);
   const recent = world.nodes.flatMap((node) => {
     const findings = diskOf(node, ROAMING_CLIENT)?.findings;
@@ -151,6 +151,6 @@ export function followedVisit(seen: Watched): Visit | undefined {
     .find(({ length }) => length > 0);
   // A break and its fix drift apart with every wait, so the first case after the trouble is the most alike in both.
   const first = some?.find(({ then }) => then.toldUs > (seen.troubleUs ?? Infinity));
-  if (first && nowUs - (seen.troubleUs ?? 0) < FIRST_SEC * secondUs) return first;
+  if (first && nowUs - (seen.troubleUs ?? 0) < heldUs(seen, FIRST_SEC)) return first;
   return some?.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
 }

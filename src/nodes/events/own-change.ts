@@ -3,7 +3,7 @@ import { diskOf } from '../../kernel/index';
 import { movementCents, type DomainEvent, type StoredEvent } from '../../patterns/event-sourcing/index';
 import type { Watched } from '../display/details/contract';
 import { isGone } from '../display/details/items';
-import { answerOf, hasFailed, latestRequest, sentOf, type Sent } from '../display/details/sent';
+import { heldUs, answerOf, hasFailed, latestRequest, sentOf, type Sent } from '../display/details/sent';
 import { euros } from '../wording/phrases';
 import { EVENT_STORE, READ_MODEL } from './kinds';
 import type { CommandAnswer, Delivery, PastAnswer, QueryAnswer } from './messages';
@@ -108,7 +108,7 @@ export function followedChange(seen: Watched): OwnChange | undefined {
   if (own || (failed && failed.message.request === followed)) return own;
   const stuck = changes.filter(({ tookUs }) => tookUs > STUCK_SEC * secondUs);
   if (stuck.some(({ answer }) => !answer)) return heldAmong(stuck, seen);
-  const sinceUs = troubleUs !== null && nowUs < troubleUs + FIRST_SEC * secondUs ? troubleUs : Infinity;
+  const sinceUs = troubleUs !== null && nowUs < troubleUs + heldUs(seen, FIRST_SEC) ? troubleUs : Infinity;
   const first = changes
     .filter(({ changedUs }) => changedUs >= sinceUs)
     .sort((a, b) => a.at - b.at)

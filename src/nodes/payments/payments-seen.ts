@@ -2,7 +2,7 @@
 import type { Sent } from '../../kernel/index';
 import type { Arrow } from '../display/details/arrows';
 import type { Period, Watched } from '../display/details/contract';
-import { roundest, sentOf } from '../display/details/sent';
+import { heldUs, roundest, sentOf } from '../display/details/sent';
 import { euros } from '../wording/phrases';
 import type { Payment, PaymentMessages } from './messages';
 
@@ -116,12 +116,10 @@ export function paymentsSeen({ recent }: Watched): SeenPayment[] {
 }
 
 /** The followed one, or one of late that was charged twice, or else tried again, or else any. */
-export function followedIn(
-  all: readonly SeenPayment[],
-  { nowUs, secondUs, followed }: Watched,
-): SeenPayment | undefined {
+export function followedIn(all: readonly SeenPayment[], seen: Watched): SeenPayment | undefined {
+  const { nowUs, followed } = seen;
   const since = (sec: number, back: number): SeenPayment[] => {
-    const fromUs = (Math.floor(nowUs / (sec * secondUs)) - back) * sec * secondUs;
+    const fromUs = (Math.floor(nowUs / heldUs(seen, sec)) - back) * heldUs(seen, sec);
     return all.filter(({ sinceUs }) => sinceUs >= fromUs);
   };
   const late = (isWanted: (one: SeenPayment) => boolean): SeenPayment | undefined =>

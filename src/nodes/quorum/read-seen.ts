@@ -3,7 +3,7 @@ import { diskOf, isGood, logItem, stateOf, type SeenNode, type Sent } from '../.
 import { includes, type Rule, type Version } from '../../patterns/quorum/index';
 import type { Names, Period, Watched } from '../display/details/contract';
 import { valueWords } from '../display/details/screen';
-import { followedAmong, sentOf } from '../display/details/sent';
+import { heldUs, followedAmong, sentOf } from '../display/details/sent';
 import { askedOperation } from './asked-seen';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import type { QuorumMessages } from './messages';
@@ -224,7 +224,7 @@ export function followedRead(seen: Watched): SeenRead | undefined {
   const user = asked?.client ?? [seen.node, ...seen.world.nodes].find(({ kind }) => kind === STORE_CLIENT);
   if (!user || isUnanswered(seen, user)) return undefined;
   const reader = user.id;
-  const stepUs = HELD.sec * seen.secondUs;
+  const stepUs = heldUs(seen, HELD.sec);
   const server = [...seen.named(String(user.params.to)), ...seen.world.nodes].find(
     ({ kind }) => kind === QUORUM_NODE,
   );

@@ -2,6 +2,7 @@
 import { stateOf, US_PER_MS } from '../../kernel/index';
 import { entryAt, type Entry } from '../../patterns/replication/index';
 import type { Period, Watched } from '../display/details/contract';
+import { heldUs } from '../display/details/sent';
 import { isGone } from '../display/details/items';
 import type { LogRow } from '../display/details/log';
 import { areConnected } from '../display/details/reach';
@@ -45,7 +46,7 @@ export function blockedWrite(seen: Watched, copies: Copies): BlockedWrite | unde
   const [state, { reached, needed }] = [stateOf(node, REPLICA), acksOf(seen, copies, copy)];
   if (!state) return undefined;
   const dueUs = seen.nowUs - (OVERDUE_MS + Number(node.params.shipEveryMs)) * US_PER_MS;
-  const untilUs = dueUs - (dueUs % (HELD_SEC * seen.secondUs));
+  const untilUs = dueUs - (dueUs % heldUs(seen, HELD_SEC));
   const waiting =
     state.waiting.findLast(({ sinceUs }) => sinceUs <= Math.min(dueUs, untilUs)) ??
     (reached < needed ? state.waiting.at(0) : undefined);

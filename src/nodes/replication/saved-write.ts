@@ -1,6 +1,7 @@
 /** The write that the cards of replicas and routers follow: one that is saved, or waits for a missing ack. */
 import { isGood, type Sent } from '../../kernel/index';
 import type { Watched } from '../display/details/contract';
+import { heldUs } from '../display/details/sent';
 import { acksOf, blockedWrite, HELD_SEC, type AckedWrite, type BlockedWrite } from './acks';
 import { entriesOf, type Copies, type Copy } from './copies-seen';
 import type { ReplicationMessages } from './messages';
@@ -81,7 +82,7 @@ export function followedWrite(seen: Watched, copies: Copies): Saved | BlockedWri
     return copies.all.flatMap((copy) => savedOf(seen, copy)).find(({ entry }) => entry.value === seen.asked);
   const affected = blockedWrite(seen, copies) ?? writeAtRisk(seen, copies);
   if (affected) return affected;
-  const stepUs = HELD_SEC * seen.secondUs;
+  const stepUs = heldUs(seen, HELD_SEC);
   const untilUs = Math.floor(seen.nowUs / stepUs) * stepUs - REPLICATED_SEC * seen.secondUs;
   // A phone shows no write that went through another router. The replicas follow the phone of the first.
   const routers = [seen.node, ...seen.world.nodes.filter(({ up }) => up)];

@@ -2,6 +2,7 @@
 import { diskOf, stateOf, type SeenNode } from '../../kernel/index';
 import type { Holding } from '../../patterns/saga/index';
 import type { Period, Watched } from '../display/details/contract';
+import { heldUs } from '../display/details/sent';
 import { choreographedOrders, participantOf, priceOf, type OrderProgress } from './choreographed-orders';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
 import { createState, orderIn } from './saga-orchestrator/state';
@@ -41,14 +42,15 @@ export function orchestratedOrder(seen: Watched): SeenOrder | undefined {
   return { saga, price: `€${orderIn(saga).price}`, isAbandoned };
 }
 
-function chooseOrder<T extends OrderProgress>(
-  all: readonly T[],
-  { nowUs, secondUs, followed, operation }: Watched,
-): T | undefined {
-  const stepUs = HELD_SEC.calm * secondUs;
+function chooseOrder<T extends OrderProgress>(all: readonly T[], seen: Watched): T | undefined {
+  const { nowUs, secondUs, followed, operation, isFreePlay } = seen;
+  const stepUs = heldUs(seen, HELD_SEC.calm);
   // It moves in steps. Otherwise a lasting fault would show another order at each snapshot.
   const oldestUs = Math.ceil(nowUs / stepUs) * stepUs - HELD_SEC.troubled * secondUs;
-  const late = all.filter(({ beganAtUs }) => beganAtUs > oldestUs);
+  const late = all.filter(
+    ({ beganAtUs, endedAtUs }) =>
+      beganAtUs > oldestUs && !(isFreePlay && endedAtUs >= 0 && endedAtUs < nowUs - 2 * stepUs),
+  );
   // An order in progress may still fail and be shown, so the cards do not move past it.
   const reachedUs = late.find(({ mode }) => mode === 'forward')?.beganAtUs ?? nowUs;
   const fromUs = Math.floor(reachedUs / stepUs) * stepUs;

@@ -1,7 +1,7 @@
 /** The last requests of clients with sessions, as an observer sees them. */
 import { clientFields } from '../toolkit/client-fields';
 import type { Period, Watched } from '../display/details/contract';
-import { isAnswered, periodOf, sentOf, tripOf, type Outcome } from '../display/details/sent';
+import { heldUs, isAnswered, periodOf, sentOf, tripOf, type Outcome } from '../display/details/sent';
 import type { SessionAnswer, SessionFate } from './messages';
 
 export type Visit = Period & {
@@ -50,10 +50,10 @@ export function followedVisits(seen: Watched, door?: string): Visit[] {
     previous.set(visit.client, visit);
     return before && visit.fromUs > nowUs - LATELY_SEC * secondUs ? [[before, visit]] : [];
   });
-  const stepUs = STEP_SEC * secondUs;
+  const stepUs = heldUs(seen, STEP_SEC);
   const newest = pairs.filter(([, { fromUs }]) => fromUs >= (Math.floor(nowUs / stepUs) - 1) * stepUs);
   const hasMoved = ([before, visit]: Visit[]): boolean => before.server !== visit.server;
-  const sinceUs = troubleUs !== null && troubleUs > nowUs - LATELY_SEC * secondUs ? troubleUs : Infinity;
+  const sinceUs = troubleUs !== null && troubleUs > nowUs - heldUs(seen, LATELY_SEC) ? troubleUs : Infinity;
   return (
     pairs.find(([, { request }]) => request === seen.followed) ??
     pairs.find(([, { session }]) => session === 'lost') ??

@@ -16,6 +16,7 @@ import { gridAt, type StepGrid } from '../../scenario/lab/signals';
 import { forCases } from '../for-cases';
 import { PastTrace } from '../history/past';
 import type { Session } from '../session';
+import { withPresentExamples } from './examples';
 import { obstacleBetween, presentNodesNamed } from './obstacles';
 import { heldToPresent, type Draft } from './present';
 import { withoutExplanations } from './withhold';
@@ -50,6 +51,8 @@ export interface ScreenContext {
   step?: StepGrid | null;
   /** The id of the narration's example request. */
   example?: number;
+  /** The page shows the run, and no lesson step plays. A figure or a step tells a story, and keeps its example. */
+  isFreePlay?: boolean;
 }
 
 export interface DetailsView {
@@ -95,6 +98,7 @@ function detailContext(
     | 'withholdsCause'
     | 'finding'
     | 'window'
+    | 'isFreePlay'
   >,
 ): Watched {
   const { model, sim, playheadUs: nowUs, spec } = session;
@@ -204,65 +208,73 @@ export function parseBorrowedDetail(shows: readonly string[] = []): string[] {
   return shows.find((name) => name.includes(':'))?.split(':') ?? ['', ''];
 }
 
+/** What the kind of a card's node draws, or the kind that lends the card its detail. */
+function draftOf(session: Session, id: string, context: Watched): Draft | undefined {
+  const node = session.sim.world.nodes[context.node.index];
+  const kind = session.catalogue.detail?.(node.kind);
+  if (!kind) return undefined;
+  const [lendingKind, name] = parseBorrowedDetail(context.shows);
+  const drawBorrowed = session.catalogue.detail?.(lendingKind)?.lends?.[name];
+  if (drawBorrowed) {
+    const { arrows = [], ...detail } = drawBorrowed(context);
+    return { id, seen: context, detail, arrows, wires: [] };
+  }
+  const sections = drawSections(kind, node, context);
+  const seen = context.shows.length > 0 ? context : { ...context, shows: [...sections.keys()] };
+  const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : headWhenDown(kind);
+  const follows = kind.follows?.(seen);
+  const period = kind.period?.(seen);
+  const detail = {
+    ...head,
+    ...(follows && { follows }),
+    ...(period && { period }),
+    widgets: [...sections.values()].flat(),
+  };
+  const arrows = kind.arrows?.(seen) ?? [];
+  const sampled = sampledWires(kind, seen);
+  return { id, seen, detail, arrows, wires: kind.wires?.(sampled, seen) ?? sampled };
+}
+
+function wiresOf(session: Session, drafts: readonly Draft[]): Wire[] {
+  const wires = drafts.flatMap((draft) => draft.wires);
+  return wires.filter(
+    (wire) =>
+      wires.find(({ from, to }) => from === wire.from && to === wire.to) === wire &&
+      !obstacleBetween(session, wire.from, wire.to),
+  );
+}
+
 /** The catalogue must have loaded the kinds' details first. Nodes that are absent or have no detail are left out. */
 export function viewOfDetails(
   session: Session,
   { cards, shown, ...options }: DetailsRequest,
-  { step, example }: ScreenContext = {},
+  screen: ScreenContext = {},
 ): DetailsView {
+  const { step, example } = screen;
+  const isFreePlay = screen.isFreePlay === true && options.asked === undefined;
   const window = headlineSpan(session, gridAt(step, session.playheadUs));
   // A lesson step follows the same example with and without its fix.
   const followed = options.asked ?? (step ? undefined : example);
   let entries: TraceEntry[] | undefined;
   const recent = (): TraceEntry[] => (entries ??= recentEntries(session));
   const finding = forCases.parts?.failureIn(session) ?? null;
-  const drafts: Draft[] = [];
-  const wires: DetailsView['wires'][number][] = [];
-  for (const { id, shows = [] } of cards) {
+  const shared = { ...options, recent, finding, window, followed, isFreePlay };
+  const draw = ({ id, shows = [] }: DetailsRequest['cards'][number]): Draft | undefined => {
     const members = presentNodesNamed(session, id);
     const node = members.find(({ up }) => up) ?? members.at(0);
-    const kind = node && session.catalogue.detail?.(node.kind);
-    if (!node || !kind) continue;
-    const baseContext = detailContext(session, node, {
-      ...options,
-      recent,
-      shows,
-      members,
-      finding,
-      window,
-      followed,
-    });
-    const [lendingKind, name] = parseBorrowedDetail(shows);
-    const drawBorrowed = session.catalogue.detail?.(lendingKind)?.lends?.[name];
-    if (drawBorrowed) {
-      const { arrows = [], ...detail } = drawBorrowed(baseContext);
-      drafts.push({ id, seen: baseContext, detail, arrows });
-      continue;
-    }
-    const sections = drawSections(kind, node, baseContext);
-    const seen = shows.length > 0 ? baseContext : { ...baseContext, shows: [...sections.keys()] };
-    const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : headWhenDown(kind);
-    const [follows, period] = [kind.follows?.(seen), kind.period?.(seen)];
-    const detail = {
-      ...head,
-      ...(follows && { follows }),
-      ...(period && { period }),
-      widgets: [...sections.values()].flat(),
-    };
-    drafts.push({ id, seen, detail, arrows: kind.arrows?.(seen) ?? [] });
-    const sampled = sampledWires(kind, seen);
-    for (const wire of kind.wires?.(sampled, seen) ?? sampled) {
-      const isKnown = wires.some(({ from, to }) => from === wire.from && to === wire.to);
-      if (!isKnown && !obstacleBetween(session, wire.from, wire.to))
-        wires.push({ ...wire, isFaulty: hasFault(session, wire) });
-    }
-  }
-  const told = options.withholdsCause ? drafts.map(withoutExplanations) : drafts;
-  const held = heldToPresent(session, told, Boolean(step), shown);
+    if (!node) return undefined;
+    return draftOf(session, id, detailContext(session, node, { ...shared, shows, members }));
+  };
+  const drafts = cards.flatMap((card) => draw(card) ?? []);
+  const chosen = isFreePlay
+    ? withPresentExamples(session, drafts, (id, context) => draftOf(session, id, context))
+    : drafts;
+  const told = options.withholdsCause ? chosen.map(withoutExplanations) : chosen;
+  const held = told.map((draft) => heldToPresent(session, draft, shown));
   return {
     nowUs: session.playheadUs,
     cards: Object.fromEntries(held.map(({ id, detail }) => [id, detail])),
-    wires,
+    wires: wiresOf(session, held).map((one) => ({ ...one, isFaulty: hasFault(session, one) })),
     arrows: arrowsOf(held).map((one) => ({ ...one, isFaulty: hasFault(session, one) })),
   };
 }

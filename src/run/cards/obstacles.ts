@@ -15,7 +15,7 @@ export function presentNodesNamed({ model, sim }: Session, name: string): SimNod
     .filter(({ present }) => present);
 }
 
-export function newestObstacle(obstacles: readonly (Obstacle | undefined)[]): Obstacle | undefined {
+function newestObstacle(obstacles: readonly (Obstacle | undefined)[]): Obstacle | undefined {
   return obstacles
     .flatMap((one) => one ?? [])
     .sort((a, b) => a.sinceUs - b.sinceUs)
@@ -36,14 +36,6 @@ function cutOf({ clips }: World, { rules }: SimLink): Obstacle | undefined {
 /** The death of the last of these nodes, if all are down. */
 export function deathOfAll(nodes: readonly SimNode[]): Obstacle | undefined {
   return nodes.some(({ up }) => up) ? undefined : newestObstacle(nodes.map(deathOf));
-}
-
-/** What keeps every message from these nodes: their death, or cuts of all links to them. */
-export function obstacleAround({ sim: { world } }: Session, nodes: readonly SimNode[]): Obstacle | undefined {
-  const cuts = world.links
-    .filter(({ to }) => nodes.some(({ index }) => index === to))
-    .map((link) => cutOf(world, link));
-  return deathOfAll(nodes) ?? (cuts.every(Boolean) ? newestObstacle(cuts) : undefined);
 }
 
 /**

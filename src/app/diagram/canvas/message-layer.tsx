@@ -154,7 +154,7 @@ class Painter {
     if (track) return flashPoint(track, flash, age);
     // A message that is lost on a link that is not drawn has no place.
     const box = flash.kind === 'timeout' ? this.boxes.get(flash.node) : undefined;
-    // The upper edge of a card has its button and the age of its example.
+    // The upper edge of a card has its button.
     return box ? { x: box.x + box.width - 34, y: box.y + box.height + 1 } : null;
   }
 }

@@ -11,7 +11,7 @@ import type { Diagram } from '../../../drawing/layout/types';
 import { replacedLinks, describeArrow } from '../../../drawing/widgets/arrows';
 import type { Scene } from '../../../drawing/diagram/scene';
 import type { Size } from '../../../drawing/geometry';
-import { drawAge, drawDetail, drawPhone, headY } from '../../../drawing/widgets/card';
+import { drawDetail, drawPhone, headY } from '../../../drawing/widgets/card';
 import { flattenMarks, type Mark } from '../../../drawing/widgets/marks';
 import { boxOf } from '../../../drawing/widgets/text';
 import { inflateBox } from '../../../drawing/layout/boxes';
@@ -94,9 +94,6 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
         data-phone={phone ? '' : undefined}
       >
         {!isRunning && <Drawing marks={marks} />}
-        <g data-age>
-          <Drawing marks={drawAge(cardInput)} />
-        </g>
         <NodeTargets marks={marks} />
       </svg>
       <Description card={cardInput} isPlaying={isRunning} condition={card.condition} />

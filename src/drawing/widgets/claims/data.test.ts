@@ -18,10 +18,17 @@ it('the phone of a user who reaches no server of the quorum store says so', asyn
 
 describe('in free play', { timeout: 60_000 }, () => {
   const itIn = (id: string) => it.runIf(testedLabs.some((one) => one.id === id));
-  async function cardAt(id: string, input: string, sec: number, card: OpenedCard, knobs = {}) {
+  async function cardAt(
+    id: string,
+    input: string,
+    sec: number,
+    card: OpenedCard,
+    knobs = {},
+    isFreePlay = false,
+  ) {
     const { lab } = await openLab(id);
     const session = runFor(lab, sec, { inputs: [input], knobs });
-    return (await detailsAt(session, detailsRequestOf(lab, session, [card]))).cards[card.id];
+    return (await detailsAt(session, detailsRequestOf(lab, session, [card]), { isFreePlay })).cards[card.id];
   }
 
   itIn('cache-patterns')('a read whose client was killed has not timed out', async () => {
@@ -29,14 +36,14 @@ describe('in free play', { timeout: 60_000 }, () => {
     const app = await cardAt('cache-patterns', '6s kill clients', 16, card, {
       'app.strategy': 'writeAround',
     });
-    expect(app).toMatchObject({ past: true, widgets: [{ slots: [{ value: '10 s ago' }, {}] }] });
+    expect(app).toMatchObject({ widgets: [{ slots: [{ value: '10 s ago' }, {}] }] });
     expect(JSON.stringify(app)).toContain('its client went down');
   });
 
-  itIn('database-choice')('tasks that succeeded look old while all fail', async () => {
-    const app = await cardAt('database-choice', '4s isolate app', 9, { id: 'app' });
+  itIn('database-choice')('tasks that succeeded are not shown while all fail', async () => {
+    const app = await cardAt('database-choice', '4s isolate app', 9, { id: 'app' }, {}, true);
     expect(app?.said?.says).toMatch(/^(\d+) of \1 failed$/);
-    expect(app?.age).toBeDefined();
+    expect(JSON.stringify(app)).toContain('none now');
     expect(JSON.stringify(app)).not.toContain('"asks"');
   });
 

@@ -6,7 +6,6 @@ import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, box, group, line, text, type Mark, type TextStyle } from '../marks';
 import { widthOf } from '../../text/text-width';
 import { fitText, paragraph } from '../text';
-import { dimmed } from '../dim';
 import { drawItem, inkOf, type Item } from './items';
 
 type Screen = WidgetData<'screen'>;
@@ -40,7 +39,7 @@ function itemsMarks(items: readonly Item[], { x, y: top, width, height }: Box): 
 }
 
 /** Draws the content inside the phone's frame. */
-function screenMarks({ title, status, items, verdict, past }: Screen, { x, y, width, height }: Box): Mark[] {
+function screenMarks({ title, status, items, verdict }: Screen, { x, y, width, height }: Box): Mark[] {
   const [left, room, middle] = [x + PAD, width - 2 * PAD, x + width / 2];
   const statusStyle: TextStyle = { ink: 'bad', isBold: true, align: 'end' };
   const reservedWidth = status ? widthOf(status, statusStyle) + 6 : 0;
@@ -52,29 +51,22 @@ function screenMarks({ title, status, items, verdict, past }: Screen, { x, y, wi
   };
   const lines = paragraph(verdict?.text ?? '', { x: middle, y: 0 }, room, 2, textStyle);
   const bottom = y + height - 20 * Math.max(1, lines.length) - 6;
-  const isDated = past === true && lines.length > 0;
-  const content = [
+  return [
+    box(around({ x: middle, y: y + 14 }, 48, 6), 3, { fill: 'line2' }),
     ...fitText([title], { x: left, y: y + 46 }, room - reservedWidth, { size: 16, ink: 'ink', isBold: true }),
     ...(status ? [text(status, { x: left + room, y: y + 46 }, statusStyle)] : []),
     ...itemsMarks(items, {
       x: left,
       y: y + 60,
       width: room,
-      height: bottom - y - 60 - 4 - (isDated ? PHONE.line : 0),
+      height: bottom - y - 60 - 4,
     }),
-    ...(isDated ? [text('At that time:', { x: middle, y: bottom - 10 }, { size: 12, align: 'middle' })] : []),
     ...lines.map((one) => ({ ...one, y: one.y + bottom + 8 })),
-  ];
-  return [
-    box(around({ x: middle, y: y + 14 }, 48, 6), 3, { fill: 'line2' }),
-    ...(past ? dimmed(content) : content),
   ];
 }
 
-function stripMarks({ title, status, items, verdict, past }: Screen, { width, height }: Size): Mark[] {
+function stripMarks({ title, status, items, verdict }: Screen, { width, height }: Size): Mark[] {
   if (height < 24) return [];
-  if (past)
-    return dimmed(stripMarks({ is: 'screen', who: '', title, status, items, verdict }, { width, height }));
   const [stripHeight, item] = [Math.min(height, 60), sortByPriority(items).at(0)];
   const [y, left, room] = [stripHeight / 2, 36, width - 46];
   const textStyle: TextStyle = { size: 15, isBold: true, ink: VERDICT_INKS[verdict?.stress ?? 'calm'] };

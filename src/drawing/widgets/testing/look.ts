@@ -5,6 +5,7 @@ import type { DetailsRequest } from '../../../protocol/messages';
 import { drawRun, ROOMS } from '../../../figures/picture';
 import { drawMarks } from '../paint';
 import type { Still } from '../../stills/still';
+import type { ScreenContext } from '../../../run/cards/details';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import type { Session } from '../../../run/session';
 import type { Lab, OpenedCard } from '../../../scenario/lab/types';
@@ -24,9 +25,6 @@ import { loadRenderers } from '../renderers';
 import { drawWires } from '../wires';
 import { nodeLook } from '../../node-look';
 import { flawsOfMarks } from './flaws';
-
-/** How far the age of an example reaches above its card. */
-const AGE_HEIGHT = 12;
 
 await loadProgramLayouts();
 
@@ -66,8 +64,8 @@ export function detailsRequestOf(lab: Lab, session: Session, opened: readonly Op
   return { cards: openedNodes(describeRun(session.model, []).nodes, opened), names: lab.names ?? {} };
 }
 
-export async function detailsAt(session: Session, request: DetailsRequest) {
-  const details = await detailsOf(session, request, () => undefined);
+export async function detailsAt(session: Session, request: DetailsRequest, screen?: ScreenContext) {
+  const details = await detailsOf(session, request, () => undefined, screen);
   await loadRenderers(details);
   return details;
 }
@@ -104,9 +102,6 @@ export async function diagramCheckerOf(lab: Lab, session: Session) {
       ...(diagram.pans ? ['it pans'] : []),
       ...flawsOf(diagram, room, new Map()),
       ...cardFlaws,
-      ...diagram.cards
-        .filter(({ id, level, y }) => level === 'opened' && details.cards[id]?.age && y < AGE_HEIGHT)
-        .map(({ id }) => `${id}: the age of its example is cut off`),
       ...linkFlaws,
     ];
   };

@@ -21,8 +21,6 @@ export type Arrow = {
   isCut?: boolean;
   /** When it was sent, where that is not within the `period` of its card. */
   sentUs?: number;
-  /** It is dimmed. The run sets this, and no kind. */
-  isPast?: boolean;
   /** Why it was sent, or what became of it. Shorter wordings follow after a `|`. */
   note?: string;
   /** Its number in the order of events. */

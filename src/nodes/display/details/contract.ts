@@ -46,6 +46,8 @@ export interface Watched<P = unknown> {
   shows: readonly string[];
   /** The id of the request that *Why?* is replaying. */
   asked?: number;
+  /** No lesson step, figure or followed request holds the card to an example, so it shows the present. */
+  isFreePlay?: boolean;
   /** That request, or else the narration's example. A card that shows a request of its kind shows this one. */
   followed?: number;
   /** The operation that a lesson step tells, such as `order 42`. Cards should follow it too. */
@@ -106,7 +108,7 @@ export interface KindDetail<S = unknown, P = unknown> {
    */
   follows?: (seen: Watched<P>) => string | undefined;
   /**
-   * When that example took place. With it, an old example is dimmed and says its age, and arrows of an example that began
+   * When that example took place. With it, free play replaces an example that is over, and arrows of an example that began
    * after a fault end at that fault. Without it, an arrow to or from a dead node counts as sent before the fault.
    */
   period?: (seen: Watched<P>) => Period | undefined;

@@ -38,8 +38,6 @@ export type Screen = {
   items: readonly ScreenItem[];
   /** `calm` is good news. */
   verdict?: { text: string; stress: Stress };
-  /** It no longer holds, and fades. The run sets it. */
-  past?: true;
 };
 
 /** The number of a write in the lab's words: with `€#` as its word `value`, 58 is `€58`. */

@@ -176,8 +176,13 @@ export const answerOf = (sent: Sent): Message | undefined =>
 /** Tells whether the attempt has ended without a good reply. */
 export const hasFailed = ({ outcome }: Sent): boolean => outcome !== undefined && outcome !== 'answer';
 
-/** In real seconds: good news is past when none has followed it for so long. */
-export const SILENT_SEC = 2;
+/** In real seconds: in free play, an example is shown for at most so long after its end. */
+export const PRESENT_SEC = 2;
+
+/** How long a card holds an example. A story may ask for `sec` real seconds; free play moves on sooner. */
+export function heldUs({ isFreePlay, secondUs }: Watched, sec: number): number {
+  return (isFreePlay ? Math.min(sec, PRESENT_SEC / 2) : sec) * secondUs;
+}
 
 /**
  * While no request of some clients succeeds: the one to follow in place of an older success. It is the latest that has
@@ -192,8 +197,10 @@ export function unservedRequest(seen: Watched, clients: readonly string[]): Sent
     0,
   );
   const since = own.filter(({ message, outcome }) => message.sentAtUs > servedUs && outcome !== 'cancelled');
-  if (since.length === 0 || seen.nowUs - since[0].message.sentAtUs < SILENT_SEC * seen.secondUs)
-    return undefined;
+  if (since.length === 0) return undefined;
+  const { message: first } = since[0];
+  const isOverdue = seen.isFreePlay && seen.nowUs - servedUs > limitOf(first) - first.sentAtUs;
+  if (!isOverdue && seen.nowUs - first.sentAtUs < PRESENT_SEC * seen.secondUs) return undefined;
   return followedAmong(seen, since) ?? since.findLast(hasFailed) ?? since[0];
 }
 
@@ -212,10 +219,13 @@ const ENDED_SEC = 0.3;
  * Until the first step it stays just before the trouble.
  */
 export function steadyUs(
-  { nowUs, secondUs, troubleUs }: Watched,
+  seen: Watched,
   { first, every, ago }: { first: number; every: number; ago: number },
 ): number {
-  const [fromUs, latestUs] = [(troubleUs ?? 0) + first * secondUs, nowUs - ago * secondUs];
-  const stepUs = fromUs + Math.floor((latestUs - fromUs) / (every * secondUs)) * every * secondUs;
-  return Math.max(stepUs, (troubleUs ?? 0) - Math.max(ago, ENDED_SEC) * secondUs);
+  const { nowUs, secondUs, troubleUs } = seen;
+  const fromUs = (troubleUs ?? 0) + first * secondUs;
+  const everyUs = heldUs(seen, every);
+  const agoUs = heldUs(seen, ago);
+  const stepUs = fromUs + Math.floor((nowUs - agoUs - fromUs) / everyUs) * everyUs;
+  return Math.max(stepUs, (troubleUs ?? 0) - Math.max(agoUs, ENDED_SEC * secondUs));
 }

@@ -104,10 +104,6 @@ export type CardDetail = {
   follows?: string;
   /** When that example began and ended. `untilUs` is left out while it goes on. */
   period?: { fromUs: number; untilUs?: number };
-  /** The age of that example once it is older than the charts' window, longest wording first. The run sets it. */
-  age?: readonly string[];
-  /** All its widgets show an example that no longer holds, and fade. The run sets it. */
-  past?: true;
   /** What a dead node is, what it was for and what it has lost. The run sets it. */
   dead?: { title: string; glyph: Glyph; purpose: string; loss: string };
   widgets: readonly Widget[];

@@ -221,7 +221,6 @@ function screenOf({ server, last }: ReturnType<typeof lastOf>): Screen {
 function phone(seen: Watched): Lent {
   const { server, last } = lastOf(seen);
   if (server?.up && seen.node.up && !areConnected(seen.world, seen.node.id, server.id)) {
-    // The arrow that the cut stops marks the last page as past on the other cards.
     const arrows: Arrow[] = [{ from: seen.node.id, to: server.id, text: 'get the page|get', look: 'asks' }];
     return {
       widgets: [{ ...PHONE, ...NO_PAGE }],

@@ -3,6 +3,7 @@ import type { SeenNode } from '../../../kernel/index';
 import { AMOUNT, shardOf, type Family } from '../../../patterns/access-paths/index';
 import type { Coins, Purse } from '../../display/details/coins';
 import { defineDetail, type Watched } from '../../display/details/contract';
+import { PRESENT_SEC } from '../../display/details/sent';
 import { NO_NUMBER } from '../../display/details/notes';
 import { areConnected } from '../../display/details/reach';
 import { STORE_FRONT, TASK_CLIENT } from '../kinds';
@@ -68,7 +69,10 @@ function followed(seen: Watched<Params>): Transfer | undefined {
       );
       const isWhole =
         alike.length === lists.length && (first !== second || seen.named(seen.params.shards).length < 2);
-      return isWhole ? [{ mine, isSplit, endedAtUs: Math.max(...alike.map((one) => one.endedAtUs)) }] : [];
+      const isOver = seen.isFreePlay && mine.endedAtUs < nowUs - PRESENT_SEC * secondUs;
+      return isWhole && !isOver
+        ? [{ mine, isSplit, endedAtUs: Math.max(...alike.map((one) => one.endedAtUs)) }]
+        : [];
     });
   const wanted = cases.some(({ isSplit }) => isSplit) ? cases.filter(({ isSplit }) => isSplit) : cases;
   const way = wanted

@@ -1,10 +1,10 @@
 /** The detail view of the application: the round trips of recent tasks, one item for each. */
 import { TASKS } from '../../../patterns/access-paths/index';
-import { defineDetail, type Period, type Watched } from '../../display/details/contract';
+import { defineDetail, type Watched } from '../../display/details/contract';
 import { NO_NUMBER } from '../../display/details/notes';
 import { outcomesOf } from '../../display/details/outcomes';
 import { areConnected } from '../../display/details/reach';
-import { ago, type List, type Slots } from '../../display/details/slots';
+import { type List, type Slots } from '../../display/details/slots';
 import { counted, lasting } from '../../wording/phrases';
 import { exampleOf, type Example } from '../examples';
 import { TASK_CLIENT } from '../kinds';
@@ -46,13 +46,14 @@ function rowsOf({ world, named, params }: App): Row[] {
   );
 }
 
-/** Some tasks can fail while others succeed, so each row ages by itself. */
-function roundTripsOf({ node, world, window, nowUs }: App, { title, database, example }: Row): List {
+/** Some tasks can fail while others succeed, so each row has its own example. */
+function roundTripsOf({ node, world, window, isFreePlay }: App, { title, database, example }: Row): List {
   if (!example) return { title, note: 'none yet', items: [] };
   const { queries, rows, startedAtUs, endedAtUs } = example;
   const isOld = endedAtUs < window.fromUs || !areConnected(world, node.id, database);
-  const note = `${counted(rows, 'row')}, ${isOld ? ago(nowUs - endedAtUs) : lasting(endedAtUs - startedAtUs)}`;
-  return { title, note, items: queries.map((text) => ({ text, look: isOld ? 'dim' : 'asks' })) };
+  if (isFreePlay && isOld) return { title, note: 'none now', items: [] };
+  const note = `${counted(rows, 'row')}, ${lasting(endedAtUs - startedAtUs)}`;
+  return { title, note, items: queries.map((text) => ({ text, look: 'asks' })) };
 }
 
 function resultOf({ post, newest, found, isMissed }: Example): List[] {
@@ -75,12 +76,6 @@ function trips(seen: App): Slots {
   return { is: 'slots', slots: [], more: 0, lists };
 }
 
-function period(seen: App): Period | undefined {
-  const examples = rowsOf(seen).flatMap(({ example }) => example ?? []);
-  const newest = examples.sort((a, b) => a.endedAtUs - b.endedAtUs).at(-1);
-  return newest && { fromUs: newest.startedAtUs, untilUs: newest.endedAtUs };
-}
-
 export const detail = defineDetail<TaskClientState, App['params']>({
   kind: TASK_CLIENT,
   head: (seen) => {
@@ -91,5 +86,4 @@ export const detail = defineDetail<TaskClientState, App['params']>({
     };
   },
   parts: { trips },
-  period,
 });

@@ -2,6 +2,7 @@
 import { stateOf, US_PER_MS } from '../../../kernel/index';
 import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
 import { defineDetail, type Seen, type Watched } from '../../display/details/contract';
+import { heldUs } from '../../display/details/sent';
 import type { Strip } from '../../display/details/widgets';
 import { NO_NUMBER, remark } from '../../display/details/notes';
 import type { Parts } from '../../display/details/tries';
@@ -63,7 +64,7 @@ function rowOf(spans: readonly Span[], root: Span): Parts['rows'][number] {
 
 /** The followed request comes first, and then a failed one: most of all one without a trace, which gives null. */
 function shownTrace(seen: Watched<Collector['params']>): Parts['rows'][number] | null | undefined {
-  const { node, params, nowUs, secondUs, followed } = seen;
+  const { node, params, nowUs, followed } = seen;
   const kept = [...(stateOf(node, COLLECTOR)?.kept.values() ?? [])];
   const whole = kept.slice(-MOST_ITEMS).flatMap(({ spans }) => {
     const root = spans.find(({ parentId }) => parentId === '');
@@ -71,9 +72,11 @@ function shownTrace(seen: Watched<Collector['params']>): Parts['rows'][number] |
   });
   const own = whole.find(({ root }) => root.request === followed);
   if (!own && hasUntracedErrors(seen)) return null;
-  const stepUs = STEP_SEC * secondUs;
+  const stepUs = heldUs(seen, STEP_SEC);
   const untilUs = Math.floor(nowUs / stepUs) * stepUs - (params.samplesTail ? params.waitMs * US_PER_MS : 0);
-  const failed = whole.filter(({ root }) => root.error !== '' && root.toUs > nowUs - RECENT_SEC * secondUs);
+  const failed = whole.filter(
+    ({ root }) => root.error !== '' && root.toUs > nowUs - heldUs(seen, RECENT_SEC),
+  );
   const isDue = ({ root }: { root: Span }): boolean => root.toUs <= untilUs;
   const shown = own ?? failed.findLast(isDue) ?? failed.at(0) ?? whole.findLast(isDue);
   return shown && rowOf(shown.spans, shown.root);
@@ -123,6 +126,11 @@ export const detail = defineDetail<CollectorState, CollectorContext['params']>({
     strip: stripOf(seen),
   }),
   parts: { traces: (seen) => [...held(seen), trace(seen), stored(seen)] },
-  period: (seen) => shownTrace(seen) ?? undefined,
+  // A tail sampler decides about a trace only after a wait, so the trace is new until then.
+  period: (seen) => {
+    const { fromUs, untilUs } = shownTrace(seen) ?? {};
+    const waitUs = seen.params.samplesTail ? seen.params.waitMs * US_PER_MS : 0;
+    return fromUs === undefined ? undefined : { fromUs, untilUs: untilUs && untilUs + waitUs };
+  },
   lends: { logs },
 });
