@@ -6,7 +6,7 @@ import type { Widget } from '../../nodes/display/details/widgets';
 import type { Session } from '../session';
 import type { Draft } from './present';
 
-const NO_REQUEST = 'No request now';
+const IDLE = 'Nothing new';
 
 const PHONES: Readonly<Record<'waits' | 'fails' | 'idle', Pick<Screen, 'items' | 'verdict' | 'isServed'>>> = {
   waits: {
@@ -19,7 +19,7 @@ const PHONES: Readonly<Record<'waits' | 'fails' | 'idle', Pick<Screen, 'items' |
     verdict: { text: 'Gets an error.', stress: 'hurts' },
     isServed: false,
   },
-  idle: { items: [{ form: 'row', text: 'Nothing new' }], verdict: undefined, isServed: undefined },
+  idle: { items: [{ form: 'row', text: IDLE }], verdict: undefined, isServed: undefined },
 };
 
 function isOver({ seen, detail }: Draft): boolean {
@@ -61,12 +61,12 @@ function emptied(widget: Widget): Widget {
   if (widget.is === 'screen') return { ...widget, ...PHONES.idle };
   if (widget.is === 'gates') return { ...widget, lanes: [], quote: undefined };
   if (widget.is === 'attempts' && widget.form === 'parts')
-    return { ...widget, rows: [], missing: NO_REQUEST };
+    return { ...widget, rows: [], missing: widget.missing ?? IDLE };
   if (widget.is === 'slots' && widget.lists)
-    return { ...widget, lists: [{ title: NO_REQUEST, items: [] }], caption: undefined };
+    return { ...widget, lists: [{ title: IDLE, items: [] }], caption: undefined };
   if (widget.is !== 'coins') return widget;
   const steps = widget.steps.map(({ name }) => ({ name, items: [] }));
-  return { ...widget, are: 'kept', steps, verdict: { words: [NO_REQUEST, 'Idle'], stress: 'calm' } };
+  return { ...widget, are: 'kept', steps, verdict: { words: [IDLE], stress: 'calm' } };
 }
 
 function withoutExample(draft: Draft): Draft {
@@ -91,7 +91,7 @@ export function withPresentExamples(
     if (!isOver(draft)) return draft;
     present ??= presentOf(draft.seen);
     const fresh = redraw(draft.id, { ...draft.seen, ...present }) ?? draft;
-    const hasLostWidgets = fresh.detail.widgets.length === 0;
-    return isOver(fresh) || hasLostWidgets ? withoutExample(draft) : fresh;
+    if (isOver(fresh) || fresh.detail.widgets.length === 0) return withoutExample(draft);
+    return fresh.detail.period ? fresh : withoutExample(fresh);
   });
 }
