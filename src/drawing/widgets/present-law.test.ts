@@ -13,6 +13,8 @@ import { detailsAt, detailsRequestOf } from './testing/look';
 
 const SEEDS = isLong ? [1, 2, 3] : [1];
 const CALM_SEC = 2;
+/** Its errors come with status 200, so the counters cannot tell them from successes. */
+const HIDES_ERRORS = 'api-design/always-200';
 const FAILURES = ['failed', 'timedOut', 'rejected', 'lost'];
 
 await loadAllParts();
@@ -69,7 +71,7 @@ it.each(everyNth(await variantRuns(), 12))(
         const example = narrate(session, { scope: run.scope, step: null })?.example;
         const request = detailsRequestOf(run.lab, session, run.opened);
         const { cards } = await detailsAt(session, request, { example, isFreePlay: true });
-        const absent = absentOutcome(session, pace);
+        const absent = run.name === HIDES_ERRORS ? undefined : absentOutcome(session, pace);
         for (const [id, card] of Object.entries(cards)) {
           const place = `seed ${seed}, ${inputs.join('; ')}, at ${sec} s: ${id}`;
           if ((card?.period?.untilUs ?? Infinity) < session.playheadUs - CALM_SEC * pace * US_PER_S)
