@@ -74,7 +74,8 @@ export async function sceneAfterFault(id: string, action: string, target: string
   });
   const request = detailsRequestOf(lab, session, lab.opening?.opened ?? []);
   const own = request.cards.some((card) => card.id === target) ? [] : [{ id: target }];
-  const { cards, arrows } = await detailsAt(session, { ...request, cards: [...request.cards, ...own] });
+  const all = { ...request, cards: [...request.cards, ...own] };
+  const { cards, arrows } = await detailsAt(session, all, { isFreePlay: true });
   const nodes: readonly SeenNode[] = session.sim.world.nodes;
   const logs = (card: string) => cards[card]?.widgets.filter((one) => one.is === 'log') ?? [];
   return {

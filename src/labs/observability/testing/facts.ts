@@ -25,10 +25,10 @@ export const facts: LabFacts = {
     expect(price.pile('collector').level).toBe(price.gauge('collector.undecided'));
   },
   cardsAfterFault: {
-    rule: 'a trace from before the fault says its age',
+    rule: 'a trace from before the fault is not shown',
     targets: ['front'],
     check: ({ words }) => {
-      expect(words('collector')).toMatch(/example: [\d.]+ s ago|It has no trace/);
+      expect(words('collector')).toMatch(/Nothing new|It has no trace/);
     },
   },
 };
