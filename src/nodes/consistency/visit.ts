@@ -96,10 +96,7 @@ function withWaits(seen: Watched, pairs: readonly Pair[]): Visit[] {
 
 /** One who missed their own write, or else had to wait for it, or else any; for the part `wait`, who waited longest. */
 export function followedVisit(seen: Watched): Visit | undefined {
-  const [{ world, nowUs, secondUs }, { model, isUnavailable, readsFromPrimary }] = [
-    seen,
-    enforcementOf(seen),
-  ];
+  const [{ world, nowUs }, { model, isUnavailable, readsFromPrimary }] = [seen, enforcementOf(seen)];
   const stepUs = heldUs(seen, HELD.sec);
   const stepOf = ({ then }: Visit): number => Math.floor(then.toldUs / stepUs);
   const recent = world.nodes.flatMap((node) => {

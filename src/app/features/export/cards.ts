@@ -2,7 +2,7 @@
 import type { RunDescription, SummaryView, DetailsView } from '../../../protocol/messages';
 import { cardSummary } from '../../../drawing/diagram/group-summary';
 import type { Scene } from '../../../drawing/diagram/scene';
-import { drawAge, drawDetail } from '../../../drawing/widgets/card';
+import { drawDetail } from '../../../drawing/widgets/card';
 import { drawWires } from '../../../drawing/widgets/wires';
 import type { Diagram } from '../../../drawing/layout/types';
 import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
@@ -39,7 +39,7 @@ export function drawDetails(
     );
     if (!summary) continue;
     const input = { ...card, summary, fault: faultOn(card.id), details, isFast };
-    drawMarks(pen, [...drawDetail(input), ...drawAge(input)], tokens, card);
+    drawMarks(pen, drawDetail(input), tokens, card);
   }
   if (!isFlow) drawMarks(pen, drawWires(details, links, scene, diagram), tokens);
 }
