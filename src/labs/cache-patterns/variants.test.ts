@@ -67,7 +67,8 @@ it.each(
 
 it.each([2.4, 2.8, 3.5])('draws no lost message as current once the cache is back, at %d s', (toSec) => {
   const { arrows } = detailsOf(playVariant(lab, lesson, 'cache-aside', { figure: { toSec } }).session);
-  expect(arrows).not.toEqual([]);
+  // At 2.4 s both examples are from before the restart.
+  expect(arrows.length > 0).toBe(toSec > 2.4);
   expect(arrows.filter(({ fate }) => fate === 'lost')).toEqual([]);
 });
 

@@ -81,8 +81,8 @@ export function paths(watched: Watched): Lent {
     read ? slotOf(seen, read, readOutcome(seen, read, isOld)) : emptySlot('read'),
     write ? slotOf(seen, write, writeOutcome(seen, write)) : emptySlot('write'),
   ].filter(({ state }) => !isAsked || state !== 'absent');
-  const dated = (example: Example, arrows: Arrow[]): Arrow[] =>
-    predatesRestart(seen, example) ? arrows.map((arrow) => ({ ...arrow, isPast: true })) : arrows;
+  const current = (example: Example, arrows: Arrow[]): Arrow[] =>
+    predatesRestart(seen, example) ? [] : arrows;
   // Each of the two examples has its own age. The card's is that of the newer one, once both are old.
   const period = spanOf([read, write].flatMap((one) => one?.request ?? []));
   return {
@@ -91,8 +91,8 @@ export function paths(watched: Watched): Lent {
     said: NO_NUMBER,
     widgets: [{ is: 'slots', slots, more: 0 }],
     arrows: [
-      ...(read ? dated(read, readPath(seen, read, isOld)) : []),
-      ...(write ? dated(write, writePath(seen, write)) : []),
+      ...(read ? current(read, readPath(seen, read, isOld)) : []),
+      ...(write ? current(write, writePath(seen, write)) : []),
     ],
   };
 }
