@@ -105,10 +105,10 @@ test('a distance runs on real links, a cell plays on them, and Back keeps the nu
 
   await button(page, 'Diagram').click();
   await expect(network).toHaveText('slowed for watching');
-  await expect(chart(page, 'latency')).toContainText('slowed links');
+  await expect(chart(page, 'latency')).toContainText('demo network');
   await network.click();
   await page.getByRole('menuitemradio', { name: 'real distances' }).click();
-  await expect(chart(page, 'latency')).not.toContainText('slowed links');
+  await expect(chart(page, 'latency')).not.toContainText('demo network');
 });
 
 test('long runs wait for the user, and a number after a lesson step adds no column', async ({ page }) => {

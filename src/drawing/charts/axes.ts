@@ -4,7 +4,7 @@
  */
 import { PLAIN_GRID } from '../../scenario/lab/signals';
 import type { Range } from './time-axis';
-import type { Chart, Frame, Series } from './chart';
+import type { Chart, Frame, Point, Series } from './chart';
 
 const ROUND_MULTIPLES = [1, 1.5, 2, 3, 4, 5, 6, 8, 10];
 /** Leaves room for a label above the highest value. */
@@ -38,6 +38,24 @@ export function fitAxis(
   return { peak, top: peak * HEADROOM <= minimum ? minimum : roundUp(peak * HEADROOM) };
 }
 
+/** A series that runs along the top of the axis wherever it is higher. Its label then says so. */
+export function cutOff(series: Series, top: number): Series {
+  const uncut = series.uncut ?? series;
+  const cut = (points: readonly Point[]): Point[] =>
+    points.map((point) => (point.value > top ? { ...point, value: top } : point));
+  const note = uncut.points.some(({ value }) => value > top) ? ', off scale' : '';
+  const label = uncut.label && {
+    ...uncut.label,
+    text: uncut.label.text + note,
+    anchors: cut(uncut.label.anchors),
+  };
+  return { ...uncut, uncut, points: cut(uncut.points), label };
+}
+
+export function withTop(chart: Chart, top: number): Chart {
+  return { ...chart, top, series: chart.series.map((one) => (one.uncut ? cutOff(one, top) : one)) };
+}
+
 /** The axes that are known in advance, such as those of a lesson step. With another title, a chart has another axis. */
 export type FixedAxes = readonly Pick<Chart, 'id' | 'title' | 'top'>[];
 
@@ -49,7 +67,7 @@ export function withFixedAxis(chart: Chart, frame: Frame, fixed: FixedAxes): Cha
   const tops = fixed.flatMap(({ id, title, top }) => (id === chart.id && title === chart.title ? top : []));
   if (tops.length === 0 || chart.peak === undefined) return null;
   const top = Math.max(...tops);
-  if (chart.peak <= top) return { ...chart, top };
+  if (chart.peak <= top) return withTop(chart, top);
   const toUs = Math.min(frame.range.toUs, (chart.paleFromUs ?? frame.playheadUs - PLAIN_GRID.windowUs) - 1);
   if (peakOf(chart.series, { ...frame.range, toUs }) > top) return null;
   const series = chart.series.map((one) => ({

@@ -16,6 +16,8 @@ export interface Series {
   /** The colour, as a theme token. */
   ink: Ink;
   points: readonly Point[];
+  /** Set if the axis need not cover the series: the series before it was cut off at the top. */
+  uncut?: Series;
   fill?: 'solid' | 'tint' | 'hatch';
   /** The line width. Without it no line is drawn. */
   stroke?: number;

@@ -62,7 +62,9 @@ function screenOf(
     scope: { ...chartScope(base), unused: scope.unused },
     step: null,
   });
-  const config = { ...base, effect: effectFor(base.subject, told?.narration) };
+  const effect = effectFor(base.subject, told?.narration);
+  // The narration's totals leave out earlier faults that are over.
+  const config: RowConfig = { ...base, effect: effect && { ...effect, ignoresEarlierFaults: true } };
   const range = rangeAt(config.subject, playheadUs);
   const data = chartRowData(session, rowRequestOf(config, range, playheadUs));
   const row = rowOf({ ...config, range, marks, data, clips: [], absent: new Set() });

@@ -33,7 +33,7 @@ export function effectFor(
 
 /** A forecast has no narration. Unless an effect is plotted already, it counts the requests that will fail. */
 export function forecastEffect(playheadUs: number): Effect {
-  return { kind: 'requests', outcome: 'failed', sinceUs: playheadUs };
+  return { kind: 'requests', outcome: 'failed', sinceUs: playheadUs, ignoresEarlierFaults: true };
 }
 
 /** Failures displace the lab's figure if that stays at zero, or if they are new and it is no total of damage. */

@@ -2,7 +2,7 @@
 import type { Signals } from '../../protocol/messages';
 import type { LabSignals } from '../../scenario/lab/chart-spec';
 import { formatLatency, formatRate } from '../../scenario/text/signal-format';
-import { fitAxis } from './axes';
+import { cutOff, fitAxis } from './axes';
 import type { Chart, Point, Reading, Series } from './chart';
 import { exemplarsOf, slowestOf } from './exemplars';
 import { anchorsOf, dots, highest, pointsFromPairs, steps } from './shapes';
@@ -20,6 +20,10 @@ import {
 
 const MIN_TOP_MS = 10;
 const MAX_SERIES = 3;
+/** While requests succeed, pending ones raise the axis to at most this multiple of the highest latency. */
+const MAX_PENDING_FACTOR = 2;
+const DEMO_NETWORK_HELP =
+  ' “Demo network” is no fault: messages travel slowly enough to be seen, which adds to every latency.';
 
 /** The latency formatter of a lab. A lab with a compressed clock displays each simulated second as a minute. */
 export function latencyFormat({ waits }: LabSignals): (ms: number) => string {
@@ -65,6 +69,22 @@ function pendingSeries(input: SignalInput): Series[] {
   ];
 }
 
+/** A few hanging requests must not flatten the latencies of all others. In a stall, or a lesson step, they are the point. */
+function fitSeries(
+  { data, frame, isInStep }: SignalInput,
+  series: readonly Series[],
+): Pick<Chart, 'series' | 'peak' | 'top'> {
+  const drawn = series.slice(0, MAX_SERIES);
+  const whole = fitAxis(series, frame.range, MIN_TOP_MS);
+  const completed = series.filter(({ id }) => id !== 'waiting');
+  const limit = MAX_PENDING_FACTOR * fitAxis(completed, frame.range, MIN_TOP_MS).peak;
+  if (isInStep || data.now.throughput === 0 || limit === 0 || whole.peak <= limit)
+    return { ...whole, series: drawn };
+  const limited = series.map((one) => cutOff(one, limit));
+  const axis = fitAxis(limited, frame.range, MIN_TOP_MS);
+  return { ...axis, series: drawn.map((one) => (one.id === 'waiting' ? cutOff(one, axis.top) : one)) };
+}
+
 function p99Series(input: SignalInput, plots: Resolution): Series[] {
   const { data, atUs, lab } = input;
   const read = ({ p99Ms }: Signals): number => p99Ms;
@@ -106,7 +126,7 @@ function p99Note({ data: { now } }: SignalInput): string {
 }
 
 export function latencyChart(input: SignalInput): Chart {
-  const { data, frame, present, lab, other } = input;
+  const { data, present, lab, other } = input;
   const { now } = data;
   const format = latencyFormat(lab);
   const compared = comparisonSeries(input, ({ fromUs, p99Ms }) => {
@@ -132,17 +152,18 @@ export function latencyChart(input: SignalInput): Chart {
       input,
       lab.waits?.title,
       false,
-      p99Note(input) || (input.hasSlowedLinks ? 'slowed links' : ''),
+      p99Note(input) || (input.hasSlowedLinks ? 'demo network' : ''),
     ),
-    help: 'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count. Other errors count if they took longer than recent successes. “Pending”, in amber, is the age of the oldest request in flight.',
+    help:
+      'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count. Other errors count if they took longer than recent successes. “Pending”, in amber, is the age of the oldest request in flight.' +
+      (input.hasSlowedLinks ? DEMO_NETWORK_HELP : ''),
     readings: showsPending ? [p99, pending] : [p99],
     hiddenReadings: [pending],
     plots,
     comparison: comparisonText(input, ({ p99Ms }) => format(p99Ms))?.replace(/^/, 'p99 '),
-    series: series.slice(0, MAX_SERIES),
     exemplars:
       present || lab.waits ? undefined : exemplarsOf(data, (one) => slowestOf(one, isStuck(input, one))),
-    ...fitAxis(series, frame.range, MIN_TOP_MS),
+    ...fitSeries(input, series),
     formatTop: format,
     trends: [signalTrend(input, 'p99', ({ p99Ms }) => p99Ms, format)],
     ...signalChart(input, 'ms', {

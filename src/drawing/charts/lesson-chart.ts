@@ -1,6 +1,6 @@
 /**
- * Builds the lesson chart, the first of the row. It plots the lab's main metric (`figure`) or the effect of a fault, and
- * ends at the number that the narration quotes.
+ * Builds the lesson chart, the first of the row. It plots the lab's main metric (`figure`) or the effect of a fault.
+ * In a lesson step it ends at the number that the narration quotes.
  */
 import type { LessonChartData, StagedLessonStep, LessonRunSeries } from '../../protocol/messages';
 import type { Counted } from '../../scenario/lab/lesson';
@@ -10,6 +10,7 @@ import { formatLessonNumber, numberAt } from '../text/lesson-narration';
 import { formatTime, type Range } from './time-axis';
 import { fitAxis } from './axes';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
+import { rateBars } from './rate-bars';
 import { dots, highest, pointsFromPairs, valueAt, withoutLevelPoints } from './shapes';
 import { stepAt, type ChartedStep, type Subject } from './subject';
 
@@ -26,6 +27,8 @@ export interface LessonInput {
   plotted: Plotted;
   /** The period of the standard charts' large numbers. */
   window: Range;
+  /** The windows of the standard charts. */
+  windows: readonly Range[];
   data: LessonChartData;
   /** The clients or the node that it is about; empty where that is obvious. */
   whose: string;
@@ -181,6 +184,13 @@ function trendPoints(
   return startsAtFault ? [{ us: sinceUs + 1, value: 0 }, ...points.filter(({ us }) => us > sinceUs)] : points;
 }
 
+/** Free play asks when harm happened. A lesson step and a comparison ask how much, so they plot the total itself. */
+function plotsRate({ subject, plotted, data, other }: LessonInput): boolean {
+  return (
+    plotted.stat === 'count' && data.startValue !== undefined && !subject.step && !subject.first && !other
+  );
+}
+
 export function lessonChart(input: LessonInput): Chart {
   const { subject, plotted: metric, data, frame, atUs } = input;
   const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
@@ -188,7 +198,8 @@ export function lessonChart(input: LessonInput): Chart {
   const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
   const { curve, number } = inksOf(input, current, data.sinceUs > 0 && data.sinceUs <= atUs + 1, atUs);
   const isOnTop = !step || endsHigher(step.staged);
-  const series = seriesOf(current, other, curve, isOnTop);
+  const rate = plotsRate(input) ? rateBars(data, input.windows, atUs, curve) : undefined;
+  const series = rate?.series ?? seriesOf(current, other, curve, isOnTop);
   const title = recovery ?? metric.title ?? metric.says;
   const readings = [
     readingOf('own', current, number, metric, title),
@@ -210,19 +221,23 @@ export function lessonChart(input: LessonInput): Chart {
     peak,
     top: metric.says === '%' && peak <= 100 ? Math.min(top, 100) : top,
     emptyText:
-      peak > 0 || current.value !== 0
+      peak > 0 || (current.value !== 0 && !rate)
         ? undefined
-        : metric.stat === 'count' && !recovery
+        : metric.stat === 'count' && !recovery && current.value === 0
           ? 'None so far'
           : 'None in this period',
-    formatTop: format,
+    formatTop: rate ? (value) => `${format(value)}/s` : format,
+    paleFromUs: rate?.paleFromUs,
     trends: [{ name, points: trendPoints(input, current), now: current.value, format }],
     table: {
       unit: '',
-      columns: [current, ...(other ? [other] : [])].map(({ words, points }) => ({
-        title: other ? words : metric.says,
-        points,
-      })),
+      columns: [
+        ...[current, ...(other ? [other] : [])].map(({ words, points }) => ({
+          title: other ? words : metric.says,
+          points,
+        })),
+        ...(rate ? [{ title: `${metric.says} per second`, points: rate.points }] : []),
+      ],
     },
   };
 }

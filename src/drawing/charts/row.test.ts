@@ -29,7 +29,14 @@ import { subjectOf, type Subject } from './subject';
 import { labs, rowInputAt } from './testing/playback';
 
 function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session) {
-  const input = rowInputAt(session, lab, subject, firstRun);
+  // The narration's totals leave out earlier faults that are over.
+  const input = rowInputAt(
+    session,
+    lab,
+    subject,
+    firstRun,
+    (told) => told && { ...told, ignoresEarlierFaults: true },
+  );
   return { data: input.data, effect: input.effect, scope: chartScope(input), row: rowOf(input) };
 }
 
@@ -370,7 +377,7 @@ it('a total says "None so far", without a tick, until it has counted something',
     return layoutChart(first[0], frame, style).labels.map(({ text }) => text);
   };
   expect(textsAt(2)).toEqual(['0 s', '4 s', 'None so far']);
-  expect(textsAt(9)).toEqual([expect.stringMatching(/^\d+$/), '0 s', 'now']);
+  expect(textsAt(9)).toEqual([expect.stringMatching(/^\d+\/s$/), '0 s', 'now']);
 });
 
 describe('after a change of settings', () => {

@@ -133,7 +133,7 @@ function curveChart(
   const compared = other?.isFirstRun === false && !forecast ? other.data[source] : null;
   return [
     lessonChart({
-      ...{ ...words, subject, data, frame, atUs, window: signals.now },
+      ...{ ...words, subject, data, frame, atUs, window: signals.now, windows: signals.windows },
       other: other && compared ? { name: other.name, data: compared } : undefined,
     }),
   ];

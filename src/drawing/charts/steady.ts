@@ -1,6 +1,6 @@
 /** Keeps a row of charts calm while a run plays: its axes, the look of its headlines, and what each chart plots. */
 import type { Effect } from '../../protocol/messages';
-import { nextAxis, withFixedAxis, type FixedAxes, type ShownAxis } from './axes';
+import { nextAxis, withFixedAxis, withTop, type FixedAxes, type ShownAxis } from './axes';
 import type { Chart, EarlierChart, Frame } from './chart';
 import { rowOf, type Row, type RowInput } from './row';
 
@@ -116,5 +116,5 @@ function withAxis(
   const fixedChart = withFixedAxis(chart, frame, fixed);
   if (fixedChart) return { chart: fixedChart };
   const { top, lowSinceMs } = nextAxis(chart, frame, shown, nowMs);
-  return { chart: { ...chart, top }, lowSinceMs };
+  return { chart: withTop(chart, top), lowSinceMs };
 }

@@ -1,4 +1,5 @@
-/** Computes the time series of the effect that the narration tells, with the same clients and the same period. */
+/** Computes the time series of the effect that the narration tells, with the same clients. */
+import { isFaultName } from '../../kernel/shared/input';
 import { sum } from '../../kernel/shared/numbers';
 import { valueAt } from '../../kernel/metrics/sparse';
 import type { SignalScope } from '../../scenario/lab/signals';
@@ -8,7 +9,11 @@ import { signalSourcesOf } from './scope';
 import { endCounters, ERROR_REASONS, signalsIn, storedWindows, type Signals, type Span } from './signals';
 
 /** Something to plot. It has no running number, so it stays the same while a run plays. */
-export type Effect = { sinceUs: number } & (
+export type Effect = {
+  /** A total counts from this time, or from the run's first fault if that is earlier. */
+  sinceUs: number;
+  ignoresEarlierFaults?: true;
+} & (
   | {
       kind: 'requests';
       outcome: 'failed' | 'degraded';
@@ -29,6 +34,12 @@ export type Effect = { sinceUs: number } & (
     }
 );
 
+function firstFaultUs({ branch }: ReplayableRun): number {
+  return branch.inputs
+    .filter(({ muted, action }) => !muted && isFaultName(action))
+    .reduce((first, { atUs }) => Math.min(first, atUs), Infinity);
+}
+
 /** @param charted the windows of the charts, and the period of their large numbers */
 export function effectData(
   run: ReplayableRun,
@@ -37,7 +48,7 @@ export function effectData(
   range: Span,
   charted: { windows: readonly Signals[]; now: Signals },
 ): LessonChartData {
-  const { sinceUs } = effect;
+  const sinceUs = Math.min(effect.sinceUs, effect.ignoresEarlierFaults ? Infinity : firstFaultUs(run));
   if (effect.kind === 'harm') return harmData(run, effect.metrics, sinceUs, range);
   if (effect.kind === 'requests') {
     const sources = signalSourcesOf(run.model, effect.from ? { victims: effect.from.clients } : scope);

@@ -30,6 +30,8 @@ export interface LessonChartData {
   points: number[];
   /** The value at the playhead. */
   value: number;
+  /** Only for a running total: its value at the start of the range. */
+  startValue?: number;
 }
 
 const MAX_HISTOGRAM_POINTS = 40;
@@ -110,6 +112,7 @@ export function runningTotal(
     sinceUs,
     points: inRange.flatMap(({ us, total }) => [us, total]),
     value: totals[totals.length - 1].total,
+    startValue: totals.findLast(({ us }) => us <= range.fromUs)?.total ?? 0,
   };
 }
 

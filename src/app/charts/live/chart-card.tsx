@@ -65,7 +65,7 @@ export function ChartCard({
         : null,
     [size, fontSize, axisPx, index, isLesson, isFolded, canFollow],
   );
-  const laidOut = useChartLayout(chart, row.frame, chartStyle, index);
+  const laidOut = useChartLayout(chart, row.frame, chartStyle);
   const exemplars = canFollow ? laidOut?.chart.exemplars : undefined;
   return (
     <figure
