@@ -2,6 +2,7 @@
 import type { Watched } from '../../nodes/display/details/contract';
 import type { Screen } from '../../nodes/display/details/screen';
 import { hasFailed, periodOf, PRESENT_SEC, unservedRequest } from '../../nodes/display/details/sent';
+import type { Slot } from '../../nodes/display/details/slots';
 import type { Widget } from '../../nodes/display/details/widgets';
 import type { Session } from '../session';
 import type { Draft } from './present';
@@ -64,6 +65,12 @@ function emptied(widget: Widget): Widget {
     return { ...widget, rows: [], missing: widget.missing ?? IDLE };
   if (widget.is === 'slots' && widget.lists)
     return { ...widget, lists: [{ title: IDLE, items: [] }], caption: undefined };
+  if (widget.is === 'slots') {
+    const slots = widget.slots.map((slot): Slot =>
+      slot.dots ? { ...slot, dots: [], state: 'absent' } : slot,
+    );
+    return { ...widget, slots };
+  }
   if (widget.is !== 'coins') return widget;
   const steps = widget.steps.map(({ name }) => ({ name, items: [] }));
   return { ...widget, are: 'kept', steps, verdict: { words: [IDLE], stress: 'calm' } };
