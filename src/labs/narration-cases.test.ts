@@ -382,6 +382,11 @@ it('lets Why? explain a request of the present outage, with the same reason', ()
 
 it.each([
   [
+    'load-balancing/round-robin',
+    '12s..17s spike clients 10x; 20s crash s2',
+    /^The latest failed requests went to s2/,
+  ],
+  [
     'database-choice/side-by-side',
     '11.3s crash shard2; 18.7s crash key-value',
     /half done before and after the latest crash/,

@@ -112,6 +112,8 @@ export type Remainder =
 export interface ToldCause extends CommonCause {
   /** The total of these requests spans several faults, so the earlier ones may have had another cause. */
   isOfLatest: boolean;
+  /** Requests have also failed before the action, during this or an earlier incident. */
+  hasOlderErrors: boolean;
 }
 
 type FactData =

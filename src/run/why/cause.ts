@@ -108,6 +108,7 @@ const SUBJECTS = {
   alone: NOUNS,
   slow: { ...NOUNS, they: 'the slowest requests' },
   failed: { ...NOUNS, they: 'the failed requests' },
+  latestFailed: { ...NOUNS, they: 'the latest failed requests' },
   fallback: { ...NOUNS, they: 'some requests' },
   latest: { ...NOUNS, they: 'the latest of them' },
 };

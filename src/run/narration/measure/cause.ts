@@ -114,12 +114,14 @@ export function measureCause(
     CROWDING.includes(found.reason) &&
     affected.outcome === 'failed' &&
     (isPast || (fact.requests.errors?.quietUs ?? 0) >= US_PER_S);
+  const { errors } = fact.requests;
   const isUnnamed = found.reason === 'unreachable' && !context.visibility.isDrawn(found.part);
   const cause: ToldCause = {
     ...found,
     reason: wasFull ? 'wasFull' : isUnnamed ? 'cutOff' : found.reason,
     others: ['unreachable', 'cutOff'].includes(found.reason) ? allUnreachable(context, found) : found.others,
     isOfLatest: affected.outcome !== 'slow' && [fact, charted].some((one) => spansFaults(context, one)),
+    hasOlderErrors: affected.outcome === 'failed' && errors !== null && errors.inAll > errors.own,
   };
   const { reason, wait } = cause;
   // A fault that is still there also explains errors that have stopped.

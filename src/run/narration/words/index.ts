@@ -81,12 +81,17 @@ function retryWords(
       };
 }
 
+/** Without numbers, nothing else shows that the cause is not that of all the errors in the chart. */
+function briefFormOf({ affected, hasOlderErrors }: ToldCause): Parameters<typeof describeCause>[1] {
+  return hasOlderErrors ? 'latestFailed' : affected.outcome;
+}
+
 /** Only after a total does a cause say which part of it it explains. */
 function causeWords({ tightness }: Scene, cause: ToldCause, ownWords?: NarrationPart[]): Statement {
   const { reason, isOfLatest, affected } = cause;
   const parts = ownWords ?? withLinks(describeCause(cause, affected.outcome === 'slow' ? 'slow' : 'alone'));
   // While the run plays, the sentence on the harm may appear later or leave earlier.
-  const alone = ownWords ?? withLinks(describeCause(cause, affected.outcome));
+  const alone = ownWords ?? withLinks(describeCause(cause, briefFormOf(cause)));
   const brief = ([...FAULT_REASONS, 'wasFull'].includes(reason) ? event : claim)(alone);
   if (!isOfLatest || tightness > 1) return { parts, brief };
   if (reason === 'leftover')
@@ -99,7 +104,7 @@ function causeWords({ tightness }: Scene, cause: ToldCause, ownWords?: Narration
 /** A cause is put down to a group or to one of its members, depending on which of them the last requests have met. */
 function groupCauseWords({ session: { model } }: Scene, cause: ToldCause): NarrationPart[][] {
   const member = model.nodes.find(({ id }) => id === cause.part);
-  return member ? [withLinks(describeCause({ ...cause, part: member.group }, cause.affected.outcome))] : [];
+  return member ? [withLinks(describeCause({ ...cause, part: member.group }, briefFormOf(cause)))] : [];
 }
 
 function remainderWords(scene: Scene, remainder: Remainder): Statement {
