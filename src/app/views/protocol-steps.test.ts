@@ -58,7 +58,7 @@ it.each(PRESSES)(
       rounds[0].hops.map(({ says, fate }) => `${says} ${String(fate)}`),
     );
     expect(same).toEqual(votes);
-    expect(broken.answer).toBe('Nobody knows, so all must wait');
+    expect(broken.answer).toBe('No peer knows, so all must wait');
     expect(cured.answer).toMatch(
       outcomeOf(cured.trip) === 'all booked' ? /commit is safe$/ : /abort is safe$|knows the outcome$/,
     );

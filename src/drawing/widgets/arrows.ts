@@ -71,7 +71,7 @@ function thickArrow(from: Point, to: Point, ink: Ink): Mark[] {
 }
 
 const strokeOf = (arrow: Label): Ink => (arrow.look === 'dim' ? 'ink3' : inkOf(arrow));
-const travelledFraction = ({ fate, isCut }: Label): number =>
+export const travelledFraction = ({ fate, isCut }: Label): number =>
   isCut ? 0.5 : fate ? TRAVELLED_FRACTION[fate] : 1;
 
 function shaft(from: Point, to: Point, arrow: Label): Mark[] {

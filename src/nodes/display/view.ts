@@ -283,6 +283,8 @@ export type BoardFrame = {
   quorums?: readonly [BoardQuorum, BoardQuorum];
   /** What matters most at present. It stands under a board that has room for words. */
   verdict?: { text: string; tone: BoardTone };
+  /** On a board whose rows end in decisions: the time of the latest one. */
+  decidedUs?: number;
   /** The word above the names of the rows: `ballot`. */
   rowsAre: string;
   /** The word above the values of the rows: `proposes`. Without it, rows show no values. */

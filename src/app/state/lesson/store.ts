@@ -3,6 +3,7 @@
  * step on screen is derived from the run, so undo and redo need no special handling.
  */
 import { create } from 'zustand';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { ParamValue, RunSpec, StagedLessonStep } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/shared/log';
 import type { Lesson } from '../../../scenario/lab/lesson';
@@ -112,6 +113,19 @@ export function isRunOf({ now, press }: StagedLessonStep, { spec, log }: LabStat
 export function currentLessonStep(state: LabState): StagedLessonStep | null {
   const staged = state.spec && stepsByRun.get(runIdentity(state.spec));
   return staged && lessonFor(state) && isRunOf(staged, state) ? staged : null;
+}
+
+/** Views show only the present, unless a lesson step explains a past request or the user steps through one. */
+export function isFreePlay(state: LabState): boolean {
+  return state.step === null && currentLessonStep(state) === null;
+}
+
+/** In free play, a view lists what has ended for at least so many simulated seconds. */
+const RECENT_SEC = 2;
+
+/** What has ended before this time is past, and views leave it out. It moves in whole seconds. */
+export function presentFromUs(state: LabState): number {
+  return isFreePlay(state) ? (Math.floor(state.position.us / US_PER_S) - RECENT_SEC) * US_PER_S : -Infinity;
 }
 
 /**

@@ -7,6 +7,7 @@ import type { Board, BoardLook } from '../../../nodes/display/view';
 import { useSize } from '../../../ui/use-size';
 import { selectSpot } from '../../diagram/canvas/anchor';
 import { activeClips } from '../../../drawing/diagram/active-clips';
+import { isFreePlay } from '../../state/lesson/store';
 import { playsFast } from '../../state/run/plays-fast';
 import { NONE, select, useLab } from '../../state/run/store';
 import { useUserEntries } from '../cluster/use-user-entries';
@@ -32,6 +33,7 @@ import {
   type BoardTable,
 } from '../../../drawing/views/board/layout';
 import { paintBoard, paintMark } from '../../../drawing/views/board/paint';
+import { stallSecOf, withoutOldDecisions } from '../../../drawing/views/board/stall';
 import { ThemedCanvas } from './themed-canvas';
 import { withUserRows } from './user-rows';
 import { BoardLabels } from './labels';
@@ -50,19 +52,20 @@ export function View() {
   );
   const userEntries = useUserEntries();
   const isFast = useLab(playsFast);
-  if (!invariantView && !snapshots) return <Loading />;
   const table = buildBoardTable(
     invariantView ? [{ id: '', up: true, picture: invariantView }] : (snapshots ?? []),
   );
+  const stallSec = useLab((state) => (table && isFreePlay(state) ? stallSecOf(table, state.position.us) : 0));
+  if (!invariantView && !snapshots) return <Loading />;
   return table ? (
     <BoardView
       fullTable={withUserRows(
         withInstanceRows(
-          isFast ? withSteadyEdges(table) : table,
+          withoutOldDecisions(isFast ? withSteadyEdges(table) : table, stallSec),
           invariantView?.older ?? [],
           followedInstance,
         ),
-        invariantView?.older ?? [],
+        [...table.rows, ...(invariantView?.older ?? [])],
         userEntries,
       )}
       followedInstance={followedInstance}

@@ -9,9 +9,12 @@ import { PBFT_REPLICA } from '../../../nodes/pbft/kinds';
 import { params } from '../../../nodes/pbft/pbft-replica/params';
 import { summary } from '../../../nodes/pbft/pbft-replica/summary';
 import { randomOf } from '../../../nodes/raft/raft-server/testing/schedules';
-import type { Election, ReplicatedLog } from '../../../nodes/display/view';
+import type { Board, Election, ReplicatedLog } from '../../../nodes/display/view';
 import { snapshotNode } from '../../../run/cards/summaries';
 import { valueText } from '../../../scenario/text/wording';
+import { runViewOf } from '../../../run/metrics/view';
+import { buildBoardTable } from '../../../drawing/views/board/layout';
+import { stallSecOf, withoutOldDecisions } from '../../../drawing/views/board/stall';
 import { isElecting, leaderOf, logsOf } from '../../../drawing/views/log-grid/logs';
 
 async function forEachMoment(
@@ -59,4 +62,22 @@ it('PBFT marks a replica that has equivocated as faulty in every role, and no se
     expect(valueText(params.behaviour, state.settings.behaviour)).not.toMatch(/honest/i);
   });
   expect(roles).toEqual(new Set(['primary', 'changing', 'backup']));
+});
+
+it.each([
+  ['pbft', ['r1', 'r2', 'r3', 'r4']],
+  ['paxos', ['s1', 's2', 's3', 's4', 's5']],
+])('the board of %s shows decisions only while clients get answers', async (labId, ids) => {
+  const { lab } = await openLab(labId);
+  const outage = ids.slice(2).flatMap((id) => [`2s crash ${id}`, `5s restart ${id}`]);
+  const session = sessionOf(lab, { inputs: outage });
+  const hasDecisionAt = (sec: number): boolean => {
+    session.advance(sec * 1e6);
+    const picture = runViewOf(session).picture<Board>('board');
+    const table = buildBoardTable([{ id: '', up: true, picture }]);
+    const rows = table ? withoutOldDecisions(table, stallSecOf(table, sec * 1e6)).rows : [];
+    expect(rows).not.toEqual([]);
+    return rows.some(({ edge }) => edge?.tone === 'good');
+  };
+  expect([1, 2, 3.5, 5, 15].map(hasDecisionAt)).toEqual([true, true, false, false, true]);
 });

@@ -9,6 +9,7 @@ import { formatMoment } from '../../../drawing/text/format';
 import { useSize } from '../../../ui/use-size';
 import { Drawing } from '../../diagram/detail/drawing';
 import { describeArrow } from '../../../drawing/widgets/arrows';
+import { presentFromUs } from '../../state/lesson/store';
 import { controller } from '../../state/run/controller';
 import { playsFast } from '../../state/run/plays-fast';
 import { useLab } from '../../state/run/store';
@@ -26,7 +27,7 @@ import {
   type TransactionRow,
 } from '../../../drawing/views/transactions/board';
 import { arrowOf, drawLifelines } from '../../../drawing/views/transactions/lifelines';
-import { nextListing, type Listing } from './listing';
+import { nextListing, withoutOldTrips, type Listing } from './listing';
 import styles from './transactions.module.css';
 import { roundsOf, chooseTransaction } from '../../../drawing/views/transactions/trip';
 
@@ -40,10 +41,11 @@ export function View() {
   const nodes = useViewProviders<Shown>('transactions');
   const snapshots = useViewData<Shown>('transactions', null, nodes);
   const followed = useFollowed('trip');
-  const board = useMemo(
-    () => (snapshots === null ? null : boardOf(snapshots, followed.id)),
-    [snapshots, followed.id],
-  );
+  const fromUs = useLab(presentFromUs);
+  const board = useMemo(() => {
+    const whole = snapshots && boardOf(snapshots, followed.id);
+    return whole && withoutOldTrips(whole, fromUs, followed.id);
+  }, [snapshots, followed.id, fromUs]);
   if (opened && nodes.length === 0) {
     return (
       <Empty label="Transactions">
@@ -122,7 +124,7 @@ function TransactionBoard({ board: present, followed }: { board: Board; followed
             data-next={id === followed.nextNode || undefined}
           >
             <span className="visually-hidden">{id}: </span>
-            {trip?.cells[i]?.says}
+            {trip && (trip.cells[i]?.says || '–')}
           </span>
         ))}
         <b className={styles.locks} data-bad={isBlocked || undefined}>
@@ -130,7 +132,13 @@ function TransactionBoard({ board: present, followed }: { board: Board; followed
         </b>
         {nodes.map(({ id }) => (
           <div key={id}>
-            <Locks board={board} node={id} followed={followed.id} isFast={listing !== null} />
+            <Locks
+              board={board}
+              node={id}
+              followed={followed.id}
+              shownId={width > 700 ? trip?.id : undefined}
+              isFast={listing !== null}
+            />
           </div>
         ))}
       </div>
@@ -167,24 +175,29 @@ interface LocksProps {
   board: Board;
   node: string;
   followed: number | null;
+  /** The trip that is drawn, if there is room to say that the locks are not its own. */
+  shownId: number | undefined;
   isFast: boolean;
 }
 
 /** The locks of a participant. Healthy ones change hands too quickly to name their holder while the run plays fast. */
-function Locks({ board, node, followed, isFast }: LocksProps) {
+function Locks({ board, node, followed, shownId, isFast }: LocksProps) {
   const index = board.participants.findIndex(({ id }) => id === node);
   if (index < 0) return null;
   const claimants = lockQueueAt(board, index);
   const column = board.nodes.findIndex(({ id }) => id === node);
   const isLocked = board.transactions.some(({ cells }) => cells[column]?.standing === 'blocked');
-  const held = board.locks.filter(({ cells }) => cells[index]?.length).length;
+  const holders = board.locks.flatMap(({ cells }) => cells[index]?.at(0)?.name ?? []);
+  const held = holders.length;
+  // Without it, the locks would seem to outlive the trip that is drawn above them.
+  const byOthers = shownId !== undefined && !holders.includes(`trip ${shownId}`) ? ' by others' : '';
   return (
     <>
       <span className="visually-hidden">Locks of {node}: </span>
       {!board.participants[index]?.up ? (
         <span className={styles.pill}>{isLocked ? 'down, still locked' : 'down'}</span>
       ) : isFast && claimants.at(0)?.standing !== 'blocked' ? (
-        <span className={styles.pill}>{held} in all</span>
+        <span className={styles.pill}>{held === 0 ? 'all free' : `${held} held${byOthers}`}</span>
       ) : (
         <LockHolder claimants={claimants} followed={followed} />
       )}

@@ -4,7 +4,7 @@ import { sessionOf } from '../../../labs/testing/runs';
 import type { Transactions } from '../../../nodes/commit/view';
 import { snapshotNode } from '../../../run/cards/summaries';
 import { boardOf, outcomeOf, type Board } from '../../../drawing/views/transactions/board';
-import { nextListing, type Listing } from './listing';
+import { nextListing, withoutOldTrips, type Listing } from './listing';
 
 /** The listing four times a second, from second 10 to second 20. */
 async function play(inputs: string[], isPointedAt = false): Promise<{ board: Board; listing: Listing }[]> {
@@ -51,4 +51,17 @@ it('draws and lists a blocked trip at once', async () => {
   expect(blocked).not.toEqual([]);
   for (const { listing } of blocked)
     expect(listing.rows.find(({ id }) => id === listing.drawn?.id)?.blockedSinceUs).toBeDefined();
+});
+
+it('lists no booked trip during an outage, but keeps those that are blocked', async () => {
+  const outcomesAtEnd = async (inputs: string[]): Promise<string[]> =>
+    (await play(inputs))
+      .slice(-1)
+      .flatMap(({ board }) => withoutOldTrips(board, 18e6, null).transactions)
+      .map((trip) => (trip.blockedSinceUs === undefined ? outcomeOf(trip) : 'blocked'));
+  expect(await outcomesAtEnd([])).toContain('all booked');
+  expect(await outcomesAtEnd(['12s crash trips'])).toEqual([]);
+  const stalled = await outcomesAtEnd(['12s crash coordinator']);
+  expect(stalled).toContain('blocked');
+  expect(stalled).not.toContain('all booked');
 });

@@ -24,6 +24,16 @@ const isAffected = (trip: TransactionRow): boolean =>
 const hasEnded = ({ cells }: TransactionRow): boolean =>
   cells.every(({ standing }) => standing === 'committed' || standing === 'aborted');
 
+/** Leaves out the trips that ended as usual before `fromUs`. During an outage they would be read as the present. */
+export function withoutOldTrips(board: Board, fromUs: number, followedId: number | null): Board {
+  const isOld = (trip: TransactionRow): boolean =>
+    trip.atUs < fromUs && outcomeOf(trip) !== 'under way' && !isAffected(trip) && !trip.isResolvedByPeers;
+  return {
+    ...board,
+    transactions: board.transactions.filter((trip) => trip.id === followedId || !isOld(trip)),
+  };
+}
+
 /** @param isPointedAt the pointer is on the list, so its rows must stay where they are */
 export function nextListing(
   previous: Listing | null,

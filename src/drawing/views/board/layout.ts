@@ -137,7 +137,7 @@ const VOTE_COUNT_PX = 84;
 
 /** The layout with labelled pills. Null when no mark has a label, or the cells would be too narrow. */
 function pillLayout({ frame, rows }: BoardTable, width: number, height: number): BoardLayout | null {
-  const [nameW, valueW, statusW] = [Math.max(112, 0.12 * width), Math.max(110, 0.15 * width), 0.19 * width];
+  const [nameW, valueW, statusW] = [Math.max(112, 0.13 * width), Math.max(110, 0.14 * width), 0.19 * width];
   const [cellsWidth, count] = [width - nameW - valueW - statusW, Math.max(1, frame.columns.length)];
   const tallyW =
     rows.some(({ rounds }) => rounds) && cellsWidth - VOTE_COUNT_PX >= count * PILL_PX ? VOTE_COUNT_PX : 0;

@@ -5,7 +5,7 @@ import type { Hop } from '../../../nodes/commit/view';
 import type { Arrow } from '../../../protocol/messages';
 import { counted } from '../../../scenario/text/wording';
 import type { Size } from '../../geometry';
-import { arrowMarks } from '../../widgets/arrows';
+import { arrowMarks, travelledFraction } from '../../widgets/arrows';
 import { box, group, line, type Ink, type Mark } from '../../widgets/marks';
 import { cross, itemMarks, itemWidth } from '../../widgets/icons';
 import { fitText, paragraph } from '../../widgets/text';
@@ -181,7 +181,12 @@ function lifelineMarks(column: number, layout: DiagramLayout): Mark[] {
   return [
     ...marks,
     ...cross({ x, y: endY }, 7, textStyle.ink),
-    ...fitText([...crashLabels, 'goes down'], { x: x + 13 * direction, y: endY }, gap - 18, textStyle),
+    ...fitText(
+      [...crashLabels, own.length > 0 ? 'goes down' : 'is down'],
+      { x: x + 13 * direction, y: endY },
+      gap - 18,
+      textStyle,
+    ),
   ];
 }
 
@@ -195,7 +200,12 @@ function messageMarks(hop: Hop, y: number, layout: DiagramLayout): Mark[] {
   const maxLabelWidth = hop.fate ? 0.68 * gap : gap - 12;
   const items = arrow.text.split('|').map((text) => ({ text, look: arrow.look }));
   const item = items.find((one) => itemWidth(one, height) <= maxLabelWidth) ?? items.at(-1);
-  const x = xOf(layout, rightmostColumnOf(board, hop)) - gap / 2 - direction * (hop.fate ? 0.12 * gap : 3);
+  const usualX =
+    xOf(layout, rightmostColumnOf(board, hop)) - gap / 2 - direction * (hop.fate ? 0.12 * gap : 3);
+  // On a long arrow, that is where a lost message has its cross.
+  const endX = from + travelledFraction(arrow) * (to - from);
+  const x =
+    item && hop.fate && direction > 0 ? Math.min(usualX, endX - itemWidth(item, height) / 2 - 12) : usualX;
   return [
     ...arrowMarks({ x: from + 4 * direction, y }, { x: to - 5 * direction, y }, { ...arrow, text: '' }, 0),
     ...(item ? [group(`${hop.from} ${hop.to} ${hop.says} ${y}`, { x, y }, itemMarks(item, height))] : []),

@@ -87,7 +87,7 @@ export function terminationOutcomeOf(
   const decision = hops.find(isDecision);
   if (!decision) {
     const isStuck = !hasPreCommit && hops.some(({ says }) => says === 'unsure');
-    return { says: isStuck ? 'Nobody knows, so all must wait' : '', isSolved: false };
+    return { says: isStuck ? 'No peer knows, so all must wait' : '', isSolved: false };
   }
   if (!hasPreCommit || decision.from !== querier)
     return { says: `${decision.from} knows the outcome`, isSolved: true };

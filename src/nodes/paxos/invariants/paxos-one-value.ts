@@ -17,6 +17,7 @@ interface Memo {
 
 function onChosen(memo: Memo, ballots: Ballots, vote: Vote, world: SeenWorld): void {
   const { slot } = vote;
+  ballots.decidedUs = world.nowUs;
   const first = chosenIn(ballots.tally, slot) ?? vote;
   const differs = first.value.name !== vote.value.name;
   const areWrites = [first, vote].every(({ value }) => value.command?.operation.kind === 'write');

@@ -70,6 +70,8 @@ export const invariant = defineInvariant<Memo>({
         // Nobody gets the signatures of a silent replica.
         if (news.type === 'reached' && settings.behaviour !== 'silent')
           notePhase(cluster.certificates, id, news.phase, news.proposal);
+        if (news.type === 'reached' && news.phase === 'committed')
+          cluster.certificates.decidedUs = world.nowUs;
         if (news.type === 'executed' && settings.behaviour === 'honest' && !durable.hasLied)
           compare(memo, cluster, { $shared: true, seq: news.seq, request: news.request, by: id }, world);
       }

@@ -28,6 +28,8 @@ export type Ballots = {
   /** The first slot for which two writes were chosen, or else the first with two values; 0 for none. */
   brokenSlot: number;
   hasRivalWrites: boolean;
+  /** When a value was last chosen. */
+  decidedUs: number;
   /** By session, a copy of the newest poll for each request that the user has sent. */
   userPolls: Map<string, Poll>;
 };
@@ -44,6 +46,7 @@ export function createBallots(server: Readonly<PaxosNodeState>): Ballots {
     newestSlot: 0,
     brokenSlot: 0,
     hasRivalWrites: false,
+    decidedUs: 0,
     userPolls: new Map(),
   };
 }

@@ -64,6 +64,7 @@ export function drawBoard(ballots: Ballots): BoardPicture {
         { size: tally.quorum, says: counted(tally.quorum, 'vote') },
       ],
       verdict: verdictOf(ballots, lines),
+      decidedUs: ballots.decidedUs,
       rowsAre: 'ballot',
       valuesAre: 'proposes',
       columns: [...members],

@@ -29,6 +29,7 @@ export function drawBoard(all: Certificates): BoardPicture {
       note: `A request commits when ${all.quorum} of the ${counted(all.members.length, 'replica')} have signed it, and then ${all.quorum} are prepared.`,
       isUnsafe: 2 * all.quorum - all.members.length <= all.liars,
       verdict: verdictOf(all, shown),
+      decidedUs: all.decidedUs,
       rowsAre: 'no.',
       valuesAre: 'request',
       columns: [...all.members],

@@ -17,6 +17,8 @@ export type Certificates = {
   contestedSeq: number;
   /** The first number under which honest replicas differ; 0 for none. */
   brokenSeq: number;
+  /** When a replica last committed a request. */
+  decidedUs: number;
 };
 
 /** The board needs only the newest numbers, but a view change may go back to the last checkpoint. */
@@ -33,6 +35,7 @@ export function createCertificates(replica: Readonly<ReplicaState>): Certificate
     newestSeq: 0,
     contestedSeq: 0,
     brokenSeq: 0,
+    decidedUs: 0,
   };
 }
 
