@@ -1,6 +1,7 @@
 /** Whatever is drawn can be broken in the same way: a click shows its actions right beside it. */
 import type { Locator, Page } from '@playwright/test';
 import { DRAWN, flawsBeside } from './bar-flaws';
+import { armFault } from './fault-tools';
 import { slowTagOf } from './slow-tag';
 import {
   choose,
@@ -193,4 +194,37 @@ test('a spike has a size and a length, and hits all clients of its group', async
   const clips = page.locator('[data-clip][title^="Spike ×3"]');
   await expect(clips.nth(1)).toBeAttached();
   for (const clip of await clips.all()) await expect(clip).toHaveAttribute('title', /\b2[05](\.0+)? s/);
+});
+
+test('a click on the card of a group acts on the member that it shows @slow', async ({ page }) => {
+  await openAt(page, 'cqrs', 5);
+  await expect(node(page, 'models')).toContainText('balances, 1 of 3');
+  await node(page, 'models').click({ position: { x: 60, y: 14 } });
+  await expect(page.getByRole('toolbar', { name: 'balances' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  const { x, y } = await placeOf(node(page, 'models'));
+  await armFault(page, 'Crash');
+  await page.mouse.click(x + 60, y + 14);
+  await expect(clip(page, 'Crash balances')).toBeAttached();
+});
+
+test('the bar stays off the charts and the narration when its node is dragged out of view @slow', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openAt(page, 'api-design', 5);
+  await node(page, 'db').click();
+  const pane = await placeOf(page.locator('.react-flow__pane'));
+  await page.mouse.move(pane.x + 4, pane.y + 4);
+  await page.mouse.down();
+  await page.mouse.move(pane.x + 300, pane.y + 270, { steps: 4 });
+  await page.mouse.up();
+  const narration = await placeOf(page.locator('[aria-label="What happens"]'));
+  const charts = await placeOf(page.locator('[aria-label="Charts"]'));
+  expect((await placeOf(node(page, 'db'))).x).toBeGreaterThan(charts.x);
+  await expect(async () => {
+    const { x, y, width, height } = await placeOf(page.locator('[data-selection-bar]'));
+    expect(x + width).toBeLessThanOrEqual(charts.x);
+    expect(y + height).toBeLessThanOrEqual(narration.y);
+  }).toPass();
 });

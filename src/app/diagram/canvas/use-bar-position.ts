@@ -3,14 +3,15 @@ import { useLayoutEffect, type RefObject } from 'react';
 import { findAnchor, type Anchor, type NodeOrLink } from './anchor';
 import type { Box } from '../../../drawing/geometry';
 import { placeBar, type BarSurroundings } from './place-bar';
+import { nearestPointIn } from './place-card';
 import { boxOf, NODE_SELECTOR, POLL_MS, stageScale } from './use-floating';
 
 const CONTROLS = 'button, a[href], input, summary, [role="slider"]';
 /** No other view shows its transitions. */
 const STATE_MACHINE = '[data-panel="statechart"]';
 const SHEET = '[data-sheet]';
-/** The top bar with its notices, the narration, and a phone's sheet. */
-const PAGE_PARTS = `header:not(main *), [aria-label="What happens"], ${SHEET}`;
+/** The top bar with its notices, the narration, the charts, and a phone's sheet. */
+const PAGE_PARTS = `header:not(main *), [aria-label="What happens"], [aria-label="Charts"], ${SHEET}`;
 /** These move while the selection stays: the next message, and the selected member within its group's card. */
 const MOVING = '[data-letter], [data-member][data-selected]';
 /** The upper left part of a card, which has the node's name. */
@@ -46,6 +47,21 @@ function obstaclesAround({
   };
 }
 
+/** A card can be dragged out of its view. The bar then waits at the view's edge. */
+function withinView(anchor: Anchor): Anchor {
+  const view = anchor.element?.closest('.react-flow');
+  if (!view) return anchor;
+  const { box, pointer } = anchor;
+  const bounds = boxOf(view);
+  const from = nearestPointIn(bounds, box);
+  const to = nearestPointIn(bounds, { x: box.x + box.width, y: box.y + box.height });
+  return {
+    ...anchor,
+    box: { ...from, width: to.x - from.x, height: to.y - from.y },
+    pointer: pointer && nearestPointIn(bounds, pointer),
+  };
+}
+
 /** Sets the bar's position directly, so that it follows a scrolling page without rendering. */
 export function useBarPosition(bar: RefObject<HTMLElement | null>, selection: NodeOrLink): void {
   useLayoutEffect(() => {
@@ -54,7 +70,7 @@ export function useBarPosition(bar: RefObject<HTMLElement | null>, selection: No
     let last: { inputs: string; target: Box; placed: Box } | null = null;
     const reposition = (): void => {
       element.style.setProperty('--scale', String(Math.min(MAX_SCALE, stageScale())));
-      const anchor = findAnchor(selection);
+      const anchor = withinView(findAnchor(selection));
       const [{ box: target, pointer }, { width, height }] = [anchor, boxOf(element)];
       const window = { width: document.documentElement.clientWidth, height: innerHeight };
       const inputs = JSON.stringify([

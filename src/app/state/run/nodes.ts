@@ -23,11 +23,16 @@ export function groupOfNode({ opened }: LabState, id: string): string {
   return opened?.nodes.find((node) => node.id === id)?.group ?? id;
 }
 
-/** The node that a card stands for. In a group, that is the selected or else the least healthy member. */
+/**
+ * The node that a card stands for. In a group, that is the member that the card shows, or else the selected or the least
+ * healthy one.
+ */
 export function nodeOfCard(
   { summaries, selection }: LabState,
   members: readonly string[],
 ): string | undefined {
+  const shown = members.find((id) => document.querySelector(`[data-shown="${CSS.escape(id)}"]`));
+  if (shown !== undefined) return shown;
   if (selection?.kind === 'node' && members.includes(selection.id)) return selection.id;
   return leastHealthy(members.flatMap((member) => summaries[member] ?? []))?.id;
 }
