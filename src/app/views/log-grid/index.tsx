@@ -153,7 +153,13 @@ function LogCard({ logs, window, referenced, conflicts, userEntries, election, s
       log: { ...logView, entries },
       last: log.lastIndex + gapCount,
       head: <RowHeader id={id} says={logView.headline} />,
-      tail: <RowStatus log={log} election={election} sizes={sizes} hasVotes={hasVotes} hasGaps={!!skipped} />,
+      tail: (
+        <RowStatus
+          {...{ log, election, sizes, hasVotes }}
+          hasGaps={!!skipped}
+          isBehindLeader={log.epoch < (leaderOf(logs)?.epoch ?? 0)}
+        />
+      ),
       outline: id === nextNode ? outline : undefined,
       isNarrated: id === narratedNode,
       isDown: !log.isUp,

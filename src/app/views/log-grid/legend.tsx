@@ -67,7 +67,7 @@ export function LogLegend({ entries, epochLabel, hasPins, isLarge }: LogLegendPr
       )}
       {hasPins && (
         <li title="What the leader knows of each log: how far it matches, and the entry to send next">
-          <Pin isHollow={false} /> match <Pin isHollow /> next
+          <Pin isHollow={false} /> acked <Pin isHollow /> next to send
         </li>
       )}
     </ul>

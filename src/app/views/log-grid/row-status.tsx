@@ -19,24 +19,23 @@ interface RowStatusProps {
   hasVotes: boolean;
   /** The server has skipped entries of its leader. */
   hasGaps: boolean;
+  /** Another server leads a higher term. */
+  isBehindLeader: boolean;
 }
 
 /** Shows the server's vote, or else its role and how much it has committed. */
-export function RowStatus({ log, election, sizes, hasVotes, hasGaps }: RowStatusProps) {
+export function RowStatus({ log, election, sizes, hasVotes, hasGaps, isBehindLeader }: RowStatusProps) {
   const { id, isUp, epoch, commitIndex, lastIndex, followers } = log;
   const downText = useLab(({ summaries }) => downLabel(summaries[id]));
   const epochLabel = useClusterLabels(id).epoch;
   const voter = election?.voters.find((one) => one.id === id);
   if (voter && isUp && !hasVotes && voter.instead?.says !== NON_MEMBER) {
     const isLeader = followers.length > 0;
+    const leaderText = isBehindLeader ? 'stale leader' : `leader in ${epochLabel} ${epoch}`;
     return (
       <p className={styles.statusText} data-stacked={sizes.lines > 1 || undefined}>
         <b data-tone={hasGaps ? 'bad' : isLeader ? 'strong' : 'quiet'}>
-          {hasGaps
-            ? 'skips entries'
-            : isLeader
-              ? `leader in ${epochLabel} ${epoch}`
-              : `in ${epochLabel} ${epoch}`}
+          {hasGaps ? 'skips entries' : isLeader ? leaderText : `in ${epochLabel} ${epoch}`}
         </b>
       </p>
     );
@@ -50,7 +49,7 @@ export function RowStatus({ log, election, sizes, hasVotes, hasGaps }: RowStatus
   return (
     <p className={styles.statusText} data-stacked={sizes.lines > 1 || undefined}>
       <b data-tone={isUp ? (isAsked ? 'strong' : 'quiet') : 'bad'}>{isUp ? says : downText}</b>
-      <small title={why}>{why}</small>
+      {(isUp || hasVotes || !voter) && <small title={why}>{why}</small>}
     </p>
   );
 }

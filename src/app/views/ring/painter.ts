@@ -170,7 +170,8 @@ export class RingPainter {
     this.flashes = this.flashes.filter(({ sinceMs }) => nowMs - sinceMs < FLASH_MS);
     for (const { kind, link, along, sinceMs } of this.flashes) {
       const track = tracks[link];
-      if (!track) continue;
+      // Without its line, a loss would seem to belong to another link.
+      if (!track || this.drawing.spare.some(({ there, back }) => there === link || back === link)) continue;
       const age = displayedFlashAge((nowMs - sinceMs) / FLASH_MS);
       drawFlash(context, { kind, at: flashPoint(track, { kind, along }, age), age }, this.palette);
     }

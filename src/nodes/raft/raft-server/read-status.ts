@@ -30,7 +30,7 @@ function readIndexStatus(server: RaftNodeState): ReadStatus {
   const needs = config.newMembers ? 0 : quorumOf(config.members.length, settings.halfIsEnough);
   const has = oldest ? 1 + peers.filter(({ round }) => round >= oldest.round).length : 0;
   return {
-    text: `${waitingText(server)} acks`,
+    text: oldest || needs === 0 ? `${waitingText(server)} acks` : `a read needs ${counted(needs, 'ack')}`,
     tone: 'calm',
     acks: Array.from({ length: needs }, (_, i) => i < has),
   };

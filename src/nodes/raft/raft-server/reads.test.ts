@@ -34,7 +34,7 @@ it('redirects spread reads to the leader until a live switch, and then serves ea
     [S1_LEADS, at(1000, 'set', 'servers.reads', 'follower')],
     999,
   );
-  expect(statuses(run)).toEqual([expect.stringMatching(/awaits? acks/), undefined, undefined]);
+  expect(statuses(run)).toEqual([expect.stringMatching(/(awaits?|needs 2) acks/), undefined, undefined]);
   run.until(1500);
   const latenciesMs = (fromMs: number, toMs: number): Set<number> =>
     new Set(
