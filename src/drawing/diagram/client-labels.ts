@@ -46,8 +46,9 @@ export function errorRateLabel(signals: ClientSignals): string {
   if (signals.fallback > 0) return formatFallbacks(signals);
   // The chart's window has no error, but one just before or after it may be on screen.
   if (signals.hasRecentErrors) return '';
-  // While every request is still being retried, "no errors" would read as good news.
-  return signals.throughput === 0 && signals.waitingMs >= PENDING_MS ? 'pending' : 'no errors';
+  if (signals.throughput > 0) return 'no errors';
+  // While nothing succeeds, "no errors" would read as good news.
+  return signals.waitingMs >= PENDING_MS ? 'pending' : '';
 }
 
 /** A long label with throughput and error rate, and a short one with whichever matters more. */

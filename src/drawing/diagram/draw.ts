@@ -90,7 +90,16 @@ export function drawLinks(context: Pen, scene: Scene, frame: Traffic, options: D
     const at = curvePoint(middleCurveOf(cable), 0.5);
     const next = curvePoint(middleCurveOf(cable), 0.51);
     const heading = Math.atan2(next.y - at.y, next.x - at.x);
-    labels.push({ text, at, heading, isFault, isControl: isControlOnly(state), alpha: context.globalAlpha });
+    // The card of an isolated member names its fault, so the count of cut links needs no place at any cost.
+    const isRequired = labelOf({ ...state, partlyCut: '' }, false) !== '';
+    labels.push({
+      text,
+      at,
+      heading,
+      isRequired,
+      isControl: isControlOnly(state),
+      alpha: context.globalAlpha,
+    });
   }
   drawLabels(context, labels, scene.covered ?? [], options.palette);
   context.globalAlpha = 1;

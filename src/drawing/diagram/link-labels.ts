@@ -9,8 +9,8 @@ export interface Label {
   at: Point;
   /** The direction of the link there, in radians. */
   heading: number;
-  /** A fault is always shown. A rate is left out where it has no room. */
-  isFault: boolean;
+  /** It is always shown. Other labels are left out where they have no room. */
+  isRequired: boolean;
   /** A rate of control messages gives way to other rates. */
   isControl: boolean;
   alpha: number;
@@ -48,15 +48,15 @@ export function drawLabels(
   pen.textBaseline = 'middle';
   const minWidth = pen.measureText(MIN_WIDTH_TEXT).width;
   for (const label of labels.toSorted(
-    (a, b) => Number(b.isFault) - Number(a.isFault) || Number(a.isControl) - Number(b.isControl),
+    (a, b) => Number(b.isRequired) - Number(a.isRequired) || Number(a.isControl) - Number(b.isControl),
   )) {
-    const { text, isFault, alpha } = label;
+    const { text, isRequired, alpha } = label;
     const width = pen.measureText(text).width;
     const reservedWidth = Math.max(width, minWidth);
     const candidates = boxesBeside(label, reservedWidth);
     const labelBox =
       candidates.find((one) => !occupied.some((other) => boxesOverlap(one, other))) ??
-      (isFault && candidates[0]);
+      (isRequired && candidates[0]);
     if (!labelBox) continue;
     occupied.push(labelBox);
     const middle = labelBox.x + reservedWidth / 2;

@@ -36,7 +36,7 @@ describe('the line to a group', () => {
     expect(stateWith([2, 3])).toMatchObject({
       cutThere: false,
       cutBack: false,
-      partlyCut: '1 of 3 cut',
+      partlyCut: '1 of 3 links cut',
     });
     expect(stateWith([0, 2, 4])).toMatchObject({ cutThere: true, cutBack: false, partlyCut: '' });
   });

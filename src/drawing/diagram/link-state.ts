@@ -7,7 +7,7 @@ export interface LinkState {
   /** `there` is the direction from the cable's `a` to its `b`, and `back` the reverse. */
   cutThere: boolean;
   cutBack: boolean;
-  /** Such as `1 of 6 cut`, when the line as a whole is not cut; else empty. */
+  /** Such as `1 of 6 links cut`, when the line as a whole is not cut; else empty. */
   partlyCut: string;
   delayUs: number;
   loss: number;
@@ -46,7 +46,7 @@ export function linkStateOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
   return {
     cutThere,
     cutBack,
-    partlyCut: cutCount > 0 ? `${cutCount} of ${bundle.length} cut` : '',
+    partlyCut: cutCount > 0 ? `${cutCount} of ${bundle.length} links cut` : '',
     delayUs: worst(FIELD.delayUs),
     loss: worst(FIELD.loss),
     twice: worst(FIELD.twice),

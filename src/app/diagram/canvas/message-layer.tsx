@@ -29,6 +29,8 @@ import { controller } from '../../state/run/controller';
 import { useDownIds } from './summaries';
 import { hideTopology, showTopology } from './shown-topology';
 
+const LOW_CARD_PX = 60;
+
 /** Mutable drawing state of one mounted layer. */
 class Painter {
   scene: Scene = { cables: [], bundles: [], tracks: [] };
@@ -132,8 +134,8 @@ class Painter {
     this.hasBadges = hasTimeouts;
     const labelledCards = new Set<string>();
     for (const flash of this.flashes) {
-      // The link's arrows say whose requests are rejected.
-      if (flash.kind === 'refuse' && useReplacedLinks.getState().links.has(flash.link)) continue;
+      // The link's arrows say which requests are rejected or lost, and a flash would cover their text.
+      if (flash.kind !== 'timeout' && useReplacedLinks.getState().links.has(flash.link)) continue;
       const age = displayedFlashAge((nowMs - flash.sinceMs) / FLASH_MS);
       const at = this.positionOf(flash, age);
       if (!at) continue;
@@ -154,8 +156,9 @@ class Painter {
     if (track) return flashPoint(track, flash, age);
     // A message that is lost on a link that is not drawn has no place.
     const box = flash.kind === 'timeout' ? this.boxes.get(flash.node) : undefined;
-    // The upper edge of a card has its button.
-    return box ? { x: box.x + box.width - 34, y: box.y + box.height + 1 } : null;
+    if (!box) return null;
+    // The upper edge of a card has its button, and a low card has text in its lower right corner.
+    return { x: box.x + (box.height < LOW_CARD_PX ? 70 : box.width - 34), y: box.y + box.height + 1 };
   }
 }
 
