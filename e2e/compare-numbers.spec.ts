@@ -104,7 +104,7 @@ test('a distance runs on real links, a cell plays on them, and Back keeps the nu
   await expect(page.getByText('Changed settings')).toBeHidden();
 
   await button(page, 'Diagram').click();
-  await expect(network).toHaveText('slowed for watching');
+  await expect(network).toHaveText('demo network');
   await expect(chart(page, 'latency')).toContainText('demo network');
   await network.click();
   await page.getByRole('menuitemradio', { name: 'real distances' }).click();

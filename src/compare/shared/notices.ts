@@ -111,7 +111,7 @@ export function noticesOf(
   const others: (Notice | false)[] = [
     allFail &&
       !situation.isTotalOutage && {
-        says: `Most requests fail in every row.${mayBeTooShort ? ' The links are slowed for watching; Settings has real distances.' : ''}`,
+        says: `Most requests fail in every row.${mayBeTooShort ? ' The demo network adds to every time; Settings has real distances.' : ''}`,
         removes: 'best',
       },
     hasNoEffect && {

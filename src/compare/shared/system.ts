@@ -107,7 +107,7 @@ function describeNetwork({ lab, lesson, naming }: DescribedLab, knobs: KnobValue
       const oneWayMs = Number(startValueOf(lab.scenario, naming.params, all, pairKnob([a, b])));
       return `${a}–${b} ${oneWayMs === 0 ? 'left out' : formatNumber('ms', 2 * oneWayMs)}`;
     });
-  const what = hasRealDistances(lab.network, knobs) ? 'real distances' : 'links that are slowed for watching';
+  const what = hasRealDistances(lab.network, knobs) ? 'real distances' : 'the demo network';
   return [`It runs on ${what}, with these round trips: ${trips.join(', ')}.`];
 }
 

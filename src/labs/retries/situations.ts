@@ -116,7 +116,7 @@ const shortOutage: SituationTemplate = {
       ['immediate', 'retry-budget'],
       ['no-retries'],
     ],
-    why: 'Backoff just outlasts this outage; jitter cuts some waits short. Only a queue and slowed links spread immediate retries out.',
+    why: 'Backoff just outlasts this outage; jitter cuts some waits short. Only a queue and the demo network spread immediate retries out.',
     source: TRANSIENT_FAULTS,
   },
 };

@@ -20,9 +20,9 @@ interface SituationHeadingProps {
   onFigure?: (name: string) => void;
 }
 
-const REAL_HELP = 'Messages take as long as on a real network. In the diagram they are slowed for watching.';
+const REAL_HELP = 'Messages take as long as on a real network. The diagram has the demo network.';
 const SLOWED_HELP =
-  'Messages are slowed for watching, which adds to every time. Settings has real distances.';
+  'Messages take long enough to be seen, which adds to every time. Settings has real distances.';
 
 /** Keeps the dot with the figure's name, and its direction on one line. */
 function unbroken(heading: string): string {
@@ -34,7 +34,7 @@ export function Pause(): ReactNode {
   return <span className="visually-hidden">.</span>;
 }
 
-/** Slowed links need a word only where the column shows a time, in a lab that has real distances too. */
+/** The demo network needs a word only where the column shows a time, in a lab that has real distances too. */
 export function Distances({ column: { situation, figure } }: { column: Column }): ReactNode {
   const isReal = situation.distances === 'real';
   const showsTime =
@@ -42,7 +42,7 @@ export function Distances({ column: { situation, figure } }: { column: Column })
   if (!isReal && !(showsTime && situation.numbers.length > 0)) return null;
   return (
     <small title={isReal ? REAL_HELP : SLOWED_HELP}>
-      {isReal ? 'real distances' : 'slowed links'}
+      {isReal ? 'real distances' : 'demo network'}
       <Pause />
     </small>
   );

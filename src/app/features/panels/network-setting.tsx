@@ -15,7 +15,7 @@ const SPEC: ParamSpec = {
   options: [
     {
       value: 'slowed',
-      title: 'slowed for watching',
+      title: 'demo network',
       help: 'Messages take long enough to be seen, which adds to every latency.',
     },
     {
