@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { everyNth } from '../../kernel/testing/effort';
 import { loadLab } from '../../labs/index';
+import { loadLesson } from '../../labs/lessons';
 import { sessionOf } from '../../labs/testing/runs';
 import { withTop } from './axes';
 import { rowOf } from './row';
@@ -45,6 +46,21 @@ it.each(everyNth(labs, 6, 1))(
     }
   },
 );
+
+it('the first chart has bars for harm before the fault, which its total leaves out', async () => {
+  const lab = (await loadLab('consistency-models')) ?? expect.fail();
+  const session = sessionOf(lab, {
+    inputs: ['8s spike c 10x'],
+    knobs: (await loadLesson('consistency-models'))?.opening,
+  });
+  session.advance(12 * US_PER_S);
+  const [{ series, readings }] = rowOf(rowInputAt(session, lab, subjectOf(lab, null, null))).first;
+  const [before, since] = ['before', 'rate'].map((id) =>
+    (series.find((one) => one.id === id) ?? expect.fail(id)).points.filter((_, i) => i % 3 === 0),
+  );
+  expect(Math.max(...before.map(({ us }) => us))).toBeLessThan(8 * US_PER_S);
+  expect(since.reduce((sum, { value }) => sum + value, 0)).toBe(readings[0].value);
+});
 
 it.skipIf(process.env.FAULTLINE_LABS)('has compared bars with failures', () => {
   expect(failingWindows).toBeGreaterThan(5);

@@ -85,9 +85,14 @@ function fitSeries(
   return { ...axis, series: drawn.map((one) => (one.id === 'waiting' ? cutOff(one, axis.top) : one)) };
 }
 
+/** A percentile of the first few requests of a window is noise, and the line would not end at the large number. */
+function percentileOf({ atUs }: SignalInput, key: 'p50Ms' | 'p99Ms'): (window: Signals) => number {
+  return (window) => (window.toUs <= atUs ? window[key] : NaN);
+}
+
 function p99Series(input: SignalInput, plots: Resolution): Series[] {
   const { data, atUs, lab } = input;
-  const read = ({ p99Ms }: Signals): number => p99Ms;
+  const read = percentileOf(input, 'p99Ms');
   // The peak is that of the windows also where dots are drawn, so that it stays the same when the traffic rises.
   const peak = highest(anchorsOf(data.windows, read));
   const labelOf = (text: string, anchors: Point[]): Series['label'] => {
@@ -110,8 +115,9 @@ function p99Series(input: SignalInput, plots: Resolution): Series[] {
   ];
 }
 
-function p50Series({ data, atUs }: SignalInput): Series[] {
-  const read = ({ p50Ms }: Signals): number => p50Ms;
+function p50Series(input: SignalInput): Series[] {
+  const { data, atUs } = input;
+  const read = percentileOf(input, 'p50Ms');
   const label = { text: 'p50', anchors: anchorsOf(data.windows, read).reverse(), isOptional: true };
   return [{ id: 'p50', ink: 'ink2', points: steps(data.windows, read, atUs), stroke: 1, label }];
 }

@@ -3,7 +3,7 @@ import { boxesOverlap } from '../geometry';
 import type { Ink } from '../pens/colours';
 import { widthOf } from '../text/text-width';
 import { formatTime, pixelOf } from './time-axis';
-import type { Chart, Frame } from './chart';
+import type { Chart, Fault, Frame } from './chart';
 import { diamondAt } from './exemplars';
 import { placeFaultLabels } from './fault-labels';
 import { Labels, type Box, type Label } from './labels';
@@ -155,10 +155,19 @@ function addFaultLabels(
   labels: Labels,
   width: number,
 ): void {
-  const all = forecast === undefined ? faults : [{ fromUs: playheadUs, toUs: range.toUs, words: forecast }];
+  const all: readonly Fault[] =
+    forecast === undefined ? faults : [{ fromUs: playheadUs, toUs: range.toUs, words: forecast }];
   const marked = all
     .filter(({ fromUs, toUs, words }) => words !== '' && toUs >= range.fromUs && fromUs <= range.toUs)
-    .map((fault) => ({ ...fault, x: plot.x + Math.max(0, pixelOf(range, plot.width, fault.fromUs)) }));
+    .map(({ fromUs, words, brief = words }) => {
+      // At the left edge, the label would date the fault to the start of the axis.
+      const arrow = fromUs < range.fromUs ? '‹ ' : '';
+      return {
+        words: arrow + words,
+        brief: arrow + brief,
+        x: plot.x + Math.max(0, pixelOf(range, plot.width, fromUs)),
+      };
+    });
   const y = plot.y - faultBaselineOf(chart, labels.fontSize);
   for (const label of placeFaultLabels(marked, [plot.x, width], labels))
     labels.put({ ...label, y, anchor: 'start', ink: 'you', isBold: true });

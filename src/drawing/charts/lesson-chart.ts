@@ -191,6 +191,16 @@ function plotsRate({ subject, plotted, data, other }: LessonInput): boolean {
   );
 }
 
+/** A total above an empty plot needs a word on where it comes from. */
+function emptyTextOf(
+  { plotted, frame: { range }, atUs }: LessonInput,
+  { value }: Curve,
+  recovery?: string,
+): string {
+  if (value > 0 && range.toUs >= atUs) return `All before ${formatTime(range.fromUs)}`;
+  return plotted.stat === 'count' && !recovery && value === 0 ? 'None so far' : 'None in this period';
+}
+
 export function lessonChart(input: LessonInput): Chart {
   const { subject, plotted: metric, data, frame, atUs } = input;
   const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
@@ -220,12 +230,7 @@ export function lessonChart(input: LessonInput): Chart {
     series,
     peak,
     top: metric.says === '%' && peak <= 100 ? Math.min(top, 100) : top,
-    emptyText:
-      peak > 0 || (current.value !== 0 && !rate)
-        ? undefined
-        : metric.stat === 'count' && !recovery && current.value === 0
-          ? 'None so far'
-          : 'None in this period',
+    emptyText: peak > 0 || (current.value !== 0 && !rate) ? undefined : emptyTextOf(input, current, recovery),
     formatTop: rate ? (value) => `${format(value)}/s` : format,
     paleFromUs: rate?.paleFromUs,
     trends: [{ name, points: trendPoints(input, current), now: current.value, format }],

@@ -94,6 +94,20 @@ function barOf(lane: Lane, span: Bar): { ink: Ink; isHatched: boolean; thick: nu
   };
 }
 
+/** Bars in a row with the same text share one label. A server that loses one election after another has many short ones. */
+function barLabels(lane: Lane, bars: readonly Bar[], value: number): NonNullable<Chart['notes']> {
+  const runs: (Range & { text: string; ink: Ink })[] = [];
+  for (const bar of bars) {
+    const { text, isHatched } = barOf(lane, bar);
+    const last = runs.at(-1);
+    if (last?.text === text && last.toUs === bar.fromUs) last.toUs = bar.toUs;
+    else runs.push({ text, ink: isHatched ? 'ink' : 'panel', fromUs: bar.fromUs, toUs: bar.toUs });
+  }
+  return runs.flatMap(({ text, ink, fromUs, toUs }) =>
+    text === '' ? [] : { text, value, ink, us: (fromUs + toUs) / 2, withinUs: toUs - fromUs },
+  );
+}
+
 /** The number of running leaders that can reach a quorum, from just before the fault. */
 function leaderTrend(lanes: readonly Lane[], input: RolesInput, leader: string): Trend {
   const { cause, playheadUs } = input.frame;
@@ -132,18 +146,14 @@ export function rolesChart(input: RolesInput): Chart {
     const bars = spansIn(lane, range.fromUs, range.toUs, playheadUs).flatMap((span) =>
       barsOf(lane, span, input),
     );
-    const barLabels = bars.flatMap((span) => {
-      const { ink, isHatched, thick, text } = barOf(lane, span);
+    for (const span of bars) {
+      const { ink, isHatched, thick } = barOf(lane, span);
       const id = `${ink} ${isHatched}`;
       const one = series.get(id) ?? { id, ink, fill: isHatched ? 'hatch' : 'solid', points: [] };
       one.points.push(...boxPoints(span, value - thick / 2, value + thick / 2));
       series.set(id, one);
-      const position = { us: (span.fromUs + span.toUs) / 2, withinUs: span.toUs - span.fromUs };
-      return text === ''
-        ? []
-        : { text, value, ink: isHatched ? ('ink' as const) : ('panel' as const), ...position };
-    });
-    return [{ text: lane.node, value, ink: 'ink2' }, ...barLabels];
+    }
+    return [{ text: lane.node, value, ink: 'ink2' }, ...barLabels(lane, bars, value)];
   });
   const leaderlessUs = leaderlessPeriods(lanes, input, { fromUs: sinceUs, toUs: playheadUs }).reduce(
     (sum, gap) => sum + gap.toUs - gap.fromUs,

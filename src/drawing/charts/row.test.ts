@@ -238,7 +238,7 @@ describe('the narration and the lesson chart after a fault', () => {
 
   it('speak of no other clients where the charts count none', async () => {
     expect((await after('retries', 'crash clients')).text).toMatch(
-      /from clients were lost so far, and no more are sent/,
+      /from clients were lost in flight so far, and no more are sent/,
     );
   });
 

@@ -30,7 +30,7 @@ interface Candidate {
 const MAX_ANCHORS = 24;
 const GAP = 3;
 /** Moving on to the next anchor costs 1. */
-const COST = { below: 10, shifted: 9, onGridline: 12, crowded: 15 };
+const COST = { below: 10, shifted: 9, onGridline: 12, crowded: 15, onOtherArea: 50 };
 const SWATCH_PX = 8;
 
 function pixelsOf({ chart, range, plot }: LabelSpace, us: number, value: number): Pick<Box, 'x' | 'y'> {
@@ -67,7 +67,13 @@ function reaching(box: Box, x: number, y: number): Box {
 }
 
 /** The positions above and below the anchors of a series, the best first. */
-function candidatesOf(space: LabelSpace, text: string, ink: Ink, anchors: readonly Point[]): Candidate[] {
+function candidatesOf(
+  space: LabelSpace,
+  text: string,
+  ink: Ink,
+  anchors: readonly Point[],
+  areas: readonly Box[],
+): Candidate[] {
   const { range, plot, labels } = space;
   const { fontSize } = labels;
   const half = labels.widthOf(text) / 2;
@@ -98,7 +104,8 @@ function candidatesOf(space: LabelSpace, text: string, ink: Ink, anchors: readon
           row * COST.below +
           Math.ceil(shift / 2) * COST.shifted +
           Number(box.y < plot.y && box.y + box.height > plot.y) * COST.onGridline +
-          Number(isCrowded) * COST.crowded;
+          Number(isCrowded) * COST.crowded +
+          Number(!isClear(box, areas)) * COST.onOtherArea;
         return { label, box, reach: reaching(box, x, y), cost: i + cost };
       }),
     );
@@ -114,7 +121,11 @@ function placeBesideData(space: LabelSpace, obstacles: readonly Box[], minY: num
     // Beyond a fault's line, or beyond another series, a label would seem to name something else.
     const rivals = label.isOptional ? chart.series.filter((one) => one.label !== label) : [];
     const between = [...lines, ...rivals.flatMap((one) => boxesOf(space, one))];
-    const best = candidatesOf(space, label.text, ink, label.anchors).find(
+    // On the tint of another series, it would seem to name that area.
+    const areas = chart.series
+      .filter((one) => one.label !== label && one.fill === 'tint' && !label.isOptional)
+      .flatMap((one) => boxesOf(space, { ...one, fill: 'solid' }));
+    const best = candidatesOf(space, label.text, ink, label.anchors, areas).find(
       ({ box, reach }) =>
         box.y >= minY && labels.isFree(box) && isClear(reach, between) && isClear(box, obstacles),
     );

@@ -163,6 +163,8 @@ const STACK = [
   { id: 'errors', ink: 'bad', base: ({ throughput }: Signals) => throughput },
 ] as const;
 
+const topOf = ({ throughput, errors }: Signals): number => throughput + errors;
+
 function outcomeBars({ data }: SignalInput, plots: Resolution): Series[] {
   const block = plots === 'requests' ? 1 / secondsOf(data.windows[0] ?? data.now) : undefined;
   return STACK.flatMap(({ id, ink, base }): Series | [] => {
@@ -174,19 +176,16 @@ function outcomeBars({ data }: SignalInput, plots: Resolution): Series[] {
       block,
     );
     // A label above a stacked bar should name its top segment.
-    const onTop = nonEmpty.filter(
-      (window) => base(window) + window[id] >= window.throughput + window.errors - 1e-9,
-    );
-    const anchors = anchorsOf(
-      onTop.length > 0 ? onTop : nonEmpty,
-      (window) => window.throughput + window.errors,
-    );
+    const onTop = nonEmpty.filter((window) => base(window) + window[id] >= topOf(window) - 1e-9);
     const peak = Math.max(...nonEmpty.map((window) => window[id]));
     // The large numbers tell nothing of a burst of errors that is over.
     const isBurst =
       id === 'errors' && block === undefined && data.now.errors === 0 && peak > data.baseline.offered;
-    const text = isBurst ? `errors, peak ${formatRate(peak)}/s` : id;
-    return { id, ink, points, fill: 'solid', label: { text, anchors } };
+    const atPeak = nonEmpty.filter((window) => window[id] === peak);
+    const label = isBurst
+      ? { text: `errors, peak ${formatRate(peak)}/s`, anchors: anchorsOf(atPeak, topOf) }
+      : { text: id, anchors: anchorsOf(onTop.length > 0 ? onTop : nonEmpty, topOf) };
+    return { id, ink, points, fill: 'solid', label };
   });
 }
 
@@ -200,9 +199,11 @@ function offeredSeries({ data, atUs }: SignalInput): Series[] {
   if (anchors.length === 0) return [];
   const peak = Math.max(...anchors.map(({ value }) => value));
   const isPeak = peak > 2 * data.now.offered && data.windows.every(({ offered }) => offered <= peak);
-  const text = isPeak ? `offered, peak ${formatRate(peak)}` : 'offered';
+  const label = isPeak
+    ? { text: `offered, peak ${formatRate(peak)}`, anchors: anchors.filter(({ value }) => value === peak) }
+    : { text: 'offered', anchors };
   const points = steps(data.windows, read);
-  return [{ id: 'offered', ink: 'ink2', points, fill: 'tint', stroke: 1.25, label: { text, anchors } }];
+  return [{ id: 'offered', ink: 'ink2', points, fill: 'tint', stroke: 1.25, label }];
 }
 
 export function comparisonSeries({ other, atUs }: SignalInput, read: (window: Signals) => number): Series[] {
@@ -262,6 +263,8 @@ export function throughputChart(input: SignalInput): Chart {
       'is the fraction of completed requests that are errors.',
     ...throughputReadings(input),
     plots,
+    emptyText:
+      all.length === 0 && data.now.inFlight === 0 && frame.faults.length > 0 ? 'No requests' : undefined,
     series: all.length > STACK.length ? [...outcomes, ...compared] : all,
     exemplars: input.present ? undefined : exemplarsOf(data, failedOf),
     // A line that gives way to others was drawn until then, so the axis covers it too.

@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { freePlays } from '../../labs/testing/free-play';
 import { everyNth } from '../../kernel/testing/effort';
 import { formatRate, formatRatio } from '../../scenario/text/signal-format';
-import type { Chart } from './chart';
+import type { Chart, Point } from './chart';
 import { latencyFormat } from './latency-chart';
+import { layoutChart } from './layout';
 import { SteadyCharts } from './steady';
 import { chartsOverTime, labs, playFreely, playStep, type ShownRow } from './testing/playback';
 
@@ -52,6 +53,36 @@ function expectCurrentNumbers({ first, signals: { now } }: ShownRow, format: (ms
   }
 }
 
+/** All charts end at the playhead, each fault is one line through them, and a headline is where its plot ends. */
+function expectOneMoment({ first, frame, atUs, signals: { now } }: ShownRow): void {
+  const style = {
+    width: 293,
+    height: 140,
+    fontSize: 12,
+    axisPx: 52,
+    hasDiamond: true,
+    ground: 'panel',
+  } as const;
+  const faultLines = first.map((chart, i) => {
+    const { over } = layoutChart(chart, frame, { ...style, namesFaults: i === 0 });
+    return [...new Set(over.filter(({ ink }) => ink === 'you').map(({ x }) => x))].join();
+  });
+  expect(new Set(faultLines).size).toBe(1);
+  expect(frame.playheadUs).toBe(atUs);
+  for (const { id, series, readings, table } of first) {
+    const endOf = (name: string): Point | undefined =>
+      series.find((one) => one.id === name)?.points.findLast(({ value }) => !Number.isNaN(value));
+    const [curve, p99] = [endOf('own end'), endOf('p99')];
+    // The table of a rate chart has the total that its bars add up to.
+    const total = endOf('rate') && table.columns[0].points.at(-1);
+    const end = id === 'lesson' ? (curve ?? total) : undefined;
+    if (end && !Number.isNaN(readings[0].value)) expect(end.value).toBe(readings[0].value);
+    if (total) expect(total.us).toBe(atUs);
+    if (p99 && now.toUs - now.fromUs === 1e6 && !Number.isNaN(now.p99Ms))
+      expect(p99).toEqual({ us: now.toUs, value: now.p99Ms });
+  }
+}
+
 /** Pauses every few seconds. A link to that moment opens without the rows before it. */
 function expectSameWhenPaused(rows: readonly ShownRow[]): void {
   const played = new SteadyCharts();
@@ -63,14 +94,14 @@ function expectSameWhenPaused(rows: readonly ShownRow[]): void {
   }
 }
 
-/** Between two actions, the first chart does not change to a subject within ten seconds of showing it. */
+/** Between two actions, the first chart does not leave an effect for a subject within ten seconds of showing that. */
 function expectNoQuickReturn(rows: readonly ShownRow[]): void {
   const subjects = rows.map(({ input, ms, inputCount }) => ({
     key: JSON.stringify({ ...input.effect, sinceUs: 0, inputCount }),
     ms,
   }));
   for (const [i, { key, ms }] of subjects.entries())
-    if (key !== subjects[i - 1]?.key)
+    if (key !== subjects[i - 1]?.key && rows[i - 1]?.input.effect)
       expect(subjects.slice(0, i).filter((one) => one.key === key && ms - one.ms < 10_000)).toEqual([]);
 }
 
@@ -94,6 +125,7 @@ describe.each(everyNth(labs, 4, 1))('the headlines of $id', async (one) => {
       expectSteadyHeadlines(rows);
       expectSameWhenPaused(rows);
       for (const row of rows) expectCurrentNumbers(row, latencyFormat(lab));
+      for (const row of rows.filter(({ ms }) => ms % 1_750 === 0)) expectOneMoment(row);
       expectNoQuickReturn(rows);
       // Between two actions, no chart changes to the same plot twice.
       for (const changes of changesOf(rows, ({ plots }) => plots))

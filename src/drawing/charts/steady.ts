@@ -6,7 +6,7 @@ import { rowOf, type Row, type RowInput } from './row';
 
 /** After a change of its words or colours, or of what it plots, a chart stays as it is for this long in real time. */
 const HOLD_MS = 1_000;
-/** Until the user's next action, the first chart returns to an effect only once that has been told for this long. */
+/** Until the user's next action, the first chart leaves an effect for an earlier plot only after this long. */
 const RETURN_MS = 10_000;
 
 /** What the first chart plots, and what the narration has told since when. */
@@ -61,7 +61,7 @@ export class SteadyCharts {
     const sinceMs = Math.min(nowMs, last?.told.key === key ? last.told.sinceMs : Infinity);
     const plotted = new Set(last?.inputCount === inputCount ? last.plotted : []);
     const isDue =
-      nowMs - sinceMs >= (plotted.has(key) ? RETURN_MS : HOLD_MS) &&
+      nowMs - sinceMs >= (last?.effect && plotted.has(key) ? RETURN_MS : HOLD_MS) &&
       nowMs - (this.shown.get('lesson')?.changedMs ?? -Infinity) >= HOLD_MS;
     const effect = !last || isDue || keyOf(last.effect) === key ? told : last.effect;
     this.shownEffect = {

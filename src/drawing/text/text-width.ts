@@ -8,7 +8,7 @@ const LETTERS: readonly (readonly [number, string])[] = [
   [27, `${NO_BREAK} ,.:;ijl`],
   [36, "I!·’'`t"],
   [42, '/\\|()[]fr{}'],
-  [57, '_^–"“”?Lsz'],
+  [57, '_^–"“”‹?Lsz'],
   [60, 'FJacekvxy'],
   [63, 'Ebdghnopqu'],
   [66, '#$*+-0123456789<=>PRSZ~×−'],

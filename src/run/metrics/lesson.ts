@@ -12,7 +12,7 @@ import { totalsSince, type ReplayableRun } from './exact-count';
 import { isHistogram, measure } from './measure';
 import { DERIVED_METRICS, requireMetrics, lookUpMetric } from './metrics-of';
 import { signalSourcesOf } from './scope';
-import { endCounters, ERROR_REASONS, storedWindows, type Span } from './signals';
+import { countIn, endCounters, ERROR_REASONS, storedWindows, type Span } from './signals';
 
 export interface LessonChartRequest {
   /** Null for failed requests. `factor` scales a quotient. */
@@ -32,6 +32,8 @@ export interface LessonChartData {
   value: number;
   /** Only for a running total: its value at the start of the range. */
   startValue?: number;
+  /** Only for a running total: pairs of a window's end and its count, for the part of the range before `sinceUs`. */
+  uncounted?: number[];
 }
 
 const MAX_HISTOGRAM_POINTS = 40;
@@ -113,6 +115,9 @@ export function runningTotal(
     points: inRange.flatMap(({ us, total }) => [us, total]),
     value: totals[totals.length - 1].total,
     startValue: totals.findLast(({ us }) => us <= range.fromUs)?.total ?? 0,
+    uncounted: (range.fromUs < sinceUs ? storedWindows(run, range.fromUs) : [])
+      .filter(({ toUs }) => toUs <= sinceUs)
+      .flatMap((window) => [window.toUs, countIn([window], counters)]),
   };
 }
 
