@@ -192,7 +192,7 @@ const TEXTS: [string, string, number, RegExp, RegExp][] = [
     'cache-patterns/write-through',
     '11s kill clients; 18s crash app',
     25,
-    /requests were lost before the crash, not since/,
+    /requests were lost in flight before the crash, not since/,
     /so far/,
   ],
   [
@@ -202,7 +202,13 @@ const TEXTS: [string, string, number, RegExp, RegExp][] = [
     /failed.*went to s1.*fetched a list/,
     /list.*failed/,
   ],
-  ['leader-lease/opening', '11.3s crash n1', 15.6, /is the leader after.*need no leader/, /only the leader/],
+  [
+    'leader-lease/opening',
+    '11.3s crash n1',
+    15.6,
+    /is the leader after.*without the leader/,
+    /only the leader/,
+  ],
   [
     'zab/opening',
     '11.3s partition s2,s3 | s1,s4,s5,c1,c2',
@@ -298,6 +304,18 @@ const TEXTS: [string, string, number, RegExp, RegExp][] = [
     /[Nn]o trace is kept any more/,
     /recovered/,
   ],
+  [
+    'observability/head-sampling',
+    '10s..15s partition clients,auth,stock,catalog,front,orders,pay | collector',
+    22,
+    /No trace was kept/,
+    /healthy/,
+  ],
+  ['load-balancing/round-robin', '10s..15s crash clients', 22, /No requests were sent from clients/, /sends/],
+  ['consistency-models/eventual', '12s..17s spike c 10x', 20, /stale data.*more than usual/, /in all/],
+  ['multi-level-cache/l1-l2', '10s isolate app1', 12, /cannot reach app1\./, /shared/],
+  // The gauge of a replica that is down does not follow its lag.
+  ['replication/asynchronous', '10.3s crash db3', 17, /db3/, /not applied yet at db3/],
   // The cause is told beside its symptoms, however long those are.
   ['pbft/opening', '11.3s kill r2; 18.7s isolate r1', 25.7, /needs 3 signatures, and only 2/, /nother fault/],
   // The baseline is not the time in which the breaker was still open after the first fault.
@@ -344,6 +362,19 @@ it.each(TEXTS)('%s, %s: at %d s it says %s', { timeout: 60_000 }, (name, inputs,
   expect(text).not.toMatch(omits);
 });
 
+it('plots the harm that it tells beside a low throughput', { timeout: 60_000 }, () => {
+  const { narration } = tell(
+    'replication/asynchronous',
+    '11.7s..16.7s spike west 10x; 11.7s..16.7s spike east 10x; 19.7s crash east',
+    27,
+  );
+  expect(textOf(narration.parts)).toMatch(/throughput is.*own write/);
+  expect(narration.effect).toMatchObject({
+    kind: 'harm',
+    many: expect.stringContaining('own write') as string,
+  });
+});
+
 it('does not take a failure that a node has tolerated for the cause', { timeout: 60_000 }, () => {
   const { narration } = tell(
     'rate-limiting/leaky-bucket',
@@ -384,8 +415,9 @@ it.each([
   [
     'load-balancing/round-robin',
     '12s..17s spike clients 10x; 20s crash s2',
-    /^The latest failed requests went to s2/,
+    /^Recent failed requests went to s2/,
   ],
+  ['load-balancing/round-robin', '8s crash s2; 22s..30s spike clients 10x', /again since the spike/],
   [
     'database-choice/side-by-side',
     '11.3s crash shard2; 18.7s crash key-value',

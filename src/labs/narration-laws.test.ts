@@ -188,7 +188,7 @@ it.each([
     'cascading-failure',
     'crash buyers',
     'kill reviews',
-    /requests from buyers were lost before the kill, not since.* No request from readers succeeds\./,
+    /requests from buyers were lost in flight before the kill, not since.* No request from readers succeeds\./,
   ],
   ['rate-limiting', 'crash clients', 'isolate api', /No request from bot succeeds\./],
   ['backpressure', 'spike clients 10x', 'spike clients 10x', /^A spike in .* writer ran out of memory\./],

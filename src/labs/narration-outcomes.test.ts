@@ -182,7 +182,7 @@ describe('the main effect', { timeout: 60_000 }, () => {
   it('of a partition that no client notices is the work that it stops', async () => {
     const session = await open('leader-lease', ['12.8s partition web,storage | store,n1,n2,n3']);
     expect(narrationAt(session, 17.8)).toBe(
-      'A partition cut storage and web off from store, n1 and 2 more. n1 is the leader, but cannot reach storage. No request fails.',
+      'A partition cut storage and web off from store and the nodes group. n1 is the leader, but cannot reach storage. No request fails.',
     );
   });
 

@@ -166,7 +166,7 @@ export interface KindNarration<S = unknown, P = unknown> {
   /** The kind retries failed calls by itself, without the knob `retry`. */
   retries?: true;
   /** A clause that names the work left undone while the node is down, when no request reveals it. */
-  missed?: string;
+  missed?: string | ((nodes: DowntimeContext['nodes']) => string);
   /** For a node that is not needed all the time: the text that follows "it is needed only". */
   neededOnly?: string;
 }

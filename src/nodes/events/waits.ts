@@ -46,11 +46,11 @@ export function whyReadModelLags(
   const { me, state, params, nodes, nowUs } = context;
   const holdsQueries = state.waiting.some(({ deadlineUs }) => deadlineUs === 0 || deadlineUs > nowUs);
   const of = holdsQueries ? 'requests' : LAG;
-  const source = (id: string): Wait => ({ reason: 'sourceAbsent', of, says: `{${id}} gets no events from` });
+  const source = (who: string): Wait => ({ reason: 'sourceAbsent', of, says: `${who} gets no events from` });
   const bus = nodes.find(({ id }) => id === params.bus);
   const absent =
-    waitForAbsent(context, [params.bus], source(me.id)) ??
-    waitForAbsent(context, [String(bus?.params.store ?? '')], source(params.bus), params.bus);
+    waitForAbsent(context, [params.bus], source(`the read model {${me.id}}`)) ??
+    waitForAbsent(context, [String(bus?.params.store ?? '')], source(`{${params.bus}}`), params.bus);
   if (absent) return absent;
   if (state.durable.rebuilding) return rebuilding(me.id, of);
   const lost = (bus && diskOf(bus, EVENT_BUS)?.subscriptions.get(me.id)?.lost) ?? 0;

@@ -13,15 +13,12 @@ import type { Model } from '../../kernel/model';
 import { ratioText } from '../../scenario/text/wording';
 import type { AnyNodeKind } from '../../kernel/node/contract';
 import { displayOf } from '../../nodes/display/index';
-import type { DrawnInput } from './as-drawn';
+import { MAX_LISTED, type DrawnInput } from './as-drawn';
 import type { RejectedAction, UserAction } from './user-action';
 import { fillTemplate, node, nodes as nodeList, say } from '../shared/narration-parts';
 import { SENTENCES, templateText, type Template } from '../shared/action-sentences';
 import { numberWord } from '../shared/quantities';
 import type { NarrationPart } from './narration';
-
-/** A side of a partition with more nodes is abridged. */
-const MAX_LISTED = 3;
 
 /** The first sentence of the narration, without its full stop: the action, or its end if it has been healed. */
 export function describeLatestAction(
@@ -35,19 +32,14 @@ export function describeLatestAction(
 /** Describes the action itself, even if it has been healed since. */
 export function describeInput(model: Model, input: DrawnInput): NarrationPart[] {
   if (input.switchesTo !== undefined) return say`Switched to “${input.switchesTo}”`;
-  if (input.drawnSides) return describePartition(input.drawnSides);
+  if (input.sideNames) return describePartition(input.sideNames);
   if (input.action === 'set') return describeSetting(model, input);
   if (input.action === 'do') return describeCustomAction(model, input);
   return fill(SENTENCES[input.action].began, input);
 }
 
-function bySize(sides: readonly (readonly string[])[]): (readonly string[])[] {
-  return sides.toSorted((a, b) => a.length - b.length);
-}
-
-function describePartition(sides: readonly (readonly string[])[]): NarrationPart[] {
-  const [smaller, larger] = bySize(sides);
-  return say`A partition cut ${describeSide(smaller)} off from ${describeSide(larger)}`;
+function describePartition([smaller, larger]: readonly (readonly string[])[]): NarrationPart[] {
+  return say`A partition cut ${describeSide(smaller)} off from ${larger.length > MAX_LISTED ? 'the rest' : nodeList(larger)}`;
 }
 
 function describeSide(ids: readonly string[]): NarrationPart[] {
@@ -168,7 +160,7 @@ function describeDirection({ from, to, both }: { from: string; to: string; both:
 }
 
 function describeOpenFault(input: DrawnInput): NarrationPart[] {
-  const side = input.drawnSides && bySize(input.drawnSides)[0];
+  const side = input.sideNames?.at(0);
   if (side) return say`${describeSide(side)} ${side.length > 1 ? 'are' : 'is'} still cut off`;
   return isFaultName(input.action) ? fill(SENTENCES[input.action].active, input) : [];
 }

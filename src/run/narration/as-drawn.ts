@@ -12,28 +12,48 @@ import type { NarrationPart } from './narration';
 import type { Visibility } from './visibility';
 
 export interface DrawnInput extends MergedFault {
-  /** For a partition with a drawn node on each side: the drawn nodes, servers before clients. */
+  /** For a partition with a drawn node on each side: the drawn nodes, servers before clients. The smaller side is first. */
   drawnSides?: readonly (readonly string[])[];
-  /** For a spike: its clients are not drawn. */
+  /** The same sides, where a long one has the names of its whole groups in place of their members. */
+  sideNames?: readonly (readonly string[])[];
+  /** For a spike: its clients go unnamed. */
   isHidden?: boolean;
 }
+
+/** A side of a partition with more nodes is abridged. */
+export const MAX_LISTED = 3;
 
 export function asDrawn(
   { spec: { scenario }, model, sim }: Session,
   visibility: Visibility,
   input: MergedFault,
 ): DrawnInput {
-  if (input.action === 'spike') return { ...input, isHidden: !visibility.isDrawn(input.target) };
+  if (input.action === 'spike') {
+    // The group of all clients has no card that bears its name.
+    const isAll =
+      !model.nodeIndex.has(input.target) &&
+      model.nodes.every(({ kind, group }) => !kind.isSource || group === input.target);
+    return { ...input, isHidden: isAll || !visibility.isDrawn(input.target) };
+  }
   const sides = input.action === 'partition' ? parseSides(input.target) : null;
   if (!sides) return input;
   const isInsideCard = (id: string): boolean =>
     scenario.nodes.some((one) => one.id === id && isHelper(one) && one !== cardOf(scenario, id)?.front);
   const drawn = model.nodes
     .filter(({ id }, index) => sim.world.nodes[index].present && visibility.isDrawn(id) && !isInsideCard(id))
-    .sort((a, b) => Number(a.kind.isSource === true) - Number(b.kind.isSource === true))
-    .map(({ id }) => id);
-  const drawnSides = sides.map((side) => drawn.filter((id) => side.includes(id)));
-  return drawnSides.every((side) => side.length > 0) ? { ...input, drawnSides } : input;
+    .sort((a, b) => Number(a.kind.isSource === true) - Number(b.kind.isSource === true));
+  const members = sides
+    .map((side) => drawn.filter(({ id }) => side.includes(id)))
+    .sort((a, b) => a.length - b.length);
+  if (members[0].length === 0) return input;
+  const sideNames = members.map((side) => {
+    const isWhole = (name: string): boolean => {
+      const all = drawn.filter(({ group }) => group === name);
+      return side.length > MAX_LISTED && all.length > 1 && all.every((one) => side.includes(one));
+    };
+    return [...new Set(side.map(({ id, group }) => (isWhole(group) ? group : id)))];
+  });
+  return { ...input, drawnSides: members.map((side) => side.map(({ id }) => id)), sideNames };
 }
 
 /** A router has the name of its card and stands for it, unless a fault inside the card has hit the router. */

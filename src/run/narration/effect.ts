@@ -2,6 +2,7 @@
 import { STUCK_MS } from '../../scenario/text/signal-format';
 import type { Effect } from '../metrics/effect';
 import type { Amount, Fact, Remainder, RequestFact } from './facts';
+import { isOlder } from './ranking';
 
 function effectOnRequests(fact: RequestFact, sinceUs: number): Effect | undefined {
   const { errors, now, isCharted, clients, names } = fact.requests;
@@ -76,11 +77,19 @@ export function firstEffect(
   measured: readonly Fact[],
   sinceUs: number,
 ): Effect | undefined {
-  return ranked
+  // A loss from before the action gives way to the errors that followed it.
+  const hasNewErrors = ranked.some(
+    (fact) => 'requests' in fact && (fact.requests.errors?.own ?? 0) > 0 && fact.kind !== 'usualErrors',
+  );
+  const effects = ranked
+    .filter((fact) => !(hasNewErrors && isOlder(fact)))
     .flatMap((fact) => [
       fact,
       ...measured.filter(({ metrics }) => metrics?.some((metric) => fact.metrics?.includes(metric))),
     ])
-    .flatMap((fact) => effectOf(fact, sinceUs) ?? [])
-    .at(0);
+    .flatMap((fact) => effectOf(fact, sinceUs) ?? []);
+  // The throughput has a chart of its own, so the first one is free for other harm.
+  const first = effects.at(0);
+  const isThroughput = first?.kind === 'signal' && first.signal === 'throughput';
+  return (isThroughput ? effects.find(({ kind }) => kind === 'harm') : undefined) ?? first;
 }

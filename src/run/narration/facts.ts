@@ -19,6 +19,8 @@ export interface Errors extends Total {
   reason: ErrorReason;
   ownReason: ErrorReason;
   quietUs: number;
+  /** Requests failed in the last seconds before the action began. */
+  precedeAction: boolean;
   /** They are as frequent as in the baseline. */
   isUsual: boolean;
 }
@@ -70,6 +72,8 @@ export interface Amount extends Total {
   isGauge: boolean;
   /** What the baseline predicts. */
   usual: number;
+  /** Set if its counters also grew in the baseline: whether they have grown clearly faster since. */
+  exceedsUsual?: boolean;
   isNew: boolean;
   shares: readonly { id: string; count: number }[];
   /** For the gauge of one node: the other members of its group at which it is about as high. */
@@ -118,7 +122,7 @@ export interface ToldCause extends CommonCause {
 
 type FactData =
   | RequestFact
-  | { kind: 'silentClients' }
+  | { kind: 'silentClients'; isPast?: true }
   | { kind: 'spikeLoad'; peak: Signals; worst: Signals; baseline: Signals; isSlower: boolean }
   /** `violation` while one is news; after that, and without any, `loss`. */
   | {

@@ -19,7 +19,7 @@ import { isOver, measureAftermath, measureFacts, measureLingering } from './meas
 import { findSelfHealing } from './measure/reactions';
 import type { Narration, Opening } from './narration';
 import { formatSeconds } from '../shared/quantities';
-import { chooseFacts, inReadingOrder, LEADERSHIP, ruleOf, toneOf, TROUBLE } from './ranking';
+import { byRank, chooseFacts, inReadingOrder, LEADERSHIP, ruleOf, toneOf, TROUBLE } from './ranking';
 import { describeSpike } from './spike';
 import { newestActions, type RejectedAction, type UserAction } from './user-action';
 import { Visibility } from './visibility';
@@ -85,7 +85,7 @@ export function narrateWithFacts(
     example: measured.flatMap((fact) => ('cause' in fact ? (fact.cause?.example ?? []) : [])).at(0),
     effect:
       firstEffect(chosen, measured, context.startUs) ??
-      firstEffect(chooseFacts(measureLingering(context)), [], context.startUs),
+      firstEffect(byRank([...measured, ...measureLingering(context)]), [], context.startUs),
     ...(measured.some(({ kind }) => kind === 'outage' || kind === 'errors') && {
       failing: isOver(context) ? 'afterFault' : 'duringFault',
     }),

@@ -56,9 +56,9 @@ it('the line tells of a leader that ignores the expiry of a lease which it canno
     const session = runFor(lab, 16, { inputs: ['10s kill store'], knobs: { 'nodes.ignoresClock': ignores } });
     return textOf(narrate(session)?.parts ?? []);
   };
-  expect(lineWith(true)).toMatch(/but n\d ignores its expiry and stays leader/);
+  expect(lineWith(true)).toMatch(/but n\d ignores its expiry and keeps sending writes/);
   expect(lineWith(true)).not.toContain('stops working');
-  expect(lineWith(false)).not.toContain('stays leader');
+  expect(lineWith(false)).not.toContain('ignores its expiry');
 });
 
 it.each([

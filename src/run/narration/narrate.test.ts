@@ -243,10 +243,8 @@ describe('a partition', () => {
 
   it('abridges a large side, servers first, also while the run plays', () => {
     const sides = 'clients,lb,s2,s3 | s1';
-    expect(lineOf(balancing, 2, `1s partition ${sides}`)).toMatch(
-      /^A partition cut s1 off from lb, s2 and 2 more\. /,
-    );
-    expect(textOf(opening(sides))).toBe('A partition cut s1 off from lb, s2 and 2 more.');
+    expect(lineOf(balancing, 2, `1s partition ${sides}`)).toMatch(/^A partition cut s1 off from the rest\. /);
+    expect(textOf(opening(sides))).toBe('A partition cut s1 off from the rest.');
   });
 
   it('names only nodes that are drawn', () => {

@@ -54,6 +54,8 @@ export interface PlacedSentence extends BriefSentence {
   place: number;
   /** The same for all wordings of one fact. */
   topic?: string;
+  /** The metrics that it tells. It takes over from another sentence on the same, whatever its place. */
+  metrics?: string;
 }
 
 /** The sentence for a fact, without its full stop. */

@@ -124,7 +124,9 @@ export const isCause = ({ kind }: Fact): boolean =>
 export const toneOf = ({ kind, tone }: Fact): NarrationTone => tone ?? RANKING[kind].tone;
 
 /** Whether a more important fact has told its metric, or has the kind's own words for the same fault. */
-function repeats({ kind, metrics = [] }: Fact, told: Fact): boolean {
+function repeats({ kind, nodes = [], metrics = [] }: Fact, told: Fact): boolean {
+  if (kind === 'silentClients')
+    return told.kind === 'downtime' && nodes.every((id) => id === told.nodes?.at(0));
   if (kind === 'wait') return told.kind === 'downtime' || told.kind === 'explanation';
   return metrics.some((metric) => told.metrics?.includes(metric));
 }
@@ -137,6 +139,10 @@ function isCovered(fact: Fact, other: Fact): boolean {
   return ownWords.includes(other.kind) && (fact.nodes ?? []).every((id) => other.nodes?.includes(id));
 }
 
+export function byRank(facts: readonly Fact[]): Fact[] {
+  return facts.toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+}
+
 /** The facts to tell, the most important first. */
 export function chooseFacts(measured: readonly Fact[]): Fact[] {
   const has = (facts: readonly Fact[], kinds: readonly FactKind[]): boolean =>
@@ -144,15 +150,13 @@ export function chooseFacts(measured: readonly Fact[]): Fact[] {
   const relevant = measured.filter(({ kind }) => has(measured, RANKING[kind].needs ?? [kind]));
   const standing = relevant.filter(({ kind }) => !has(relevant, RANKING[kind].yieldsTo ?? []));
   const chosen: Fact[] = [];
-  for (const fact of standing
-    .filter((one) => !standing.some((other) => isCovered(one, other)))
-    .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind)))
+  for (const fact of byRank(standing.filter((one) => !standing.some((other) => isCovered(one, other)))))
     if (!chosen.some((told) => slotOf(told) === slotOf(fact) || repeats(fact, told))) chosen.push(fact);
   return chosen.slice(0, MAX_FACTS);
 }
 
 /** Whether all that it tells happened before the action. What a fault has lost stays its effect after its end. */
-function isOlder(fact: Fact): boolean {
+export function isOlder(fact: Fact): boolean {
   if (fact.kind === 'loss') return !fact.isNew && !fact.isOwn;
   return ['outOfMemory', 'transition'].includes(fact.kind) && 'isNew' in fact && !fact.isNew;
 }

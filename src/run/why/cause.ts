@@ -56,8 +56,8 @@ const CLAUSES = {
   errors: '{me} responds with errors',
   failingOperations: '{me} responds with errors, as its operations say',
   refuses: '{me} does not accept {them}',
-  leftover: 'the affected requests were sent before the fault ended',
-  lostEarlier: '{they} got lost during the fault',
+  leftover: '{they} were already in flight during the {what}',
+  lostEarlier: '{they} were sent during the fault, and never answered',
   openBreaker: 'the circuit breaker of {me} rejects {them}, because too many calls failed or were slow',
   sentToDown: '{they} went to {it}, which {is} down',
   sentToPaused: '{they} went to {it}, which {is} paused',
@@ -96,6 +96,12 @@ export const FAULT_REASONS: readonly FailureCause['reason'][] = [
   'slowed',
 ];
 
+/** The cause of one member as that of its group, which has more than one worker. */
+export function ofGroup<T extends FailureCause>(cause: T, group: string): T {
+  const isCrowded = cause.reason === 'busy' || cause.reason === 'queued';
+  return { ...cause, part: group, what: isCrowded ? 'all its workers are' : cause.what };
+}
+
 /** Whether the requests are the subject of a reason's clause. */
 export const isAboutRequests = (reason: FailureCause['reason']): boolean =>
   CLAUSES[reason].startsWith('{they}');
@@ -106,16 +112,16 @@ const SUBJECTS = {
   long: PRONOUNS,
   short: PRONOUNS,
   alone: NOUNS,
-  slow: { ...NOUNS, they: 'the slowest requests' },
+  slow: { ...NOUNS, they: 'the delayed requests' },
   failed: { ...NOUNS, they: 'the failed requests' },
-  latestFailed: { ...NOUNS, they: 'the latest failed requests' },
+  latestFailed: { ...NOUNS, they: 'recent failed requests' },
   fallback: { ...NOUNS, they: 'some requests' },
   latest: { ...NOUNS, they: 'the latest of them' },
 };
 
 /**
  * The cause as a clause, with node names in braces.
- * @param form `alone` needs no earlier mention of the requests, nor does `slow`, which is about the slowest of them.
+ * @param form `alone` needs no earlier mention of the requests, nor does `slow`, which is about those that wait.
  * `failed` and `fallback` do not even need a sentence on the harm. `latest` follows a total
  */
 export function describeCause(

@@ -1,7 +1,7 @@
 /** Finds the cause that most of the recent affected requests share. The narration tells it, and *Why?* shows a case. */
 import { US_PER_S } from '../../kernel/shared/time';
 import type { TraceSource } from '../history/past';
-import { ENDED_FAULT_REASONS } from './cause';
+import { ENDED_FAULT_REASONS, ofGroup } from './cause';
 import { findRequestCause, hasFailed, type RequestCause } from './request-cause';
 import { hasResponse, hasSourceEnded } from './request-selector';
 import { Scanner, type Scan, type ScannedRequest } from './scan';
@@ -167,19 +167,25 @@ export function findCommonCause(
     .map((keyOf) => largestGroup(sample, keyOf))
     .find(({ length }) => length > needed);
   if (!shared || shared[0].reason === 'unknown') return null;
-  const alike = largestGroup(shared, (cause) => `${cause.reason} ${byReason(cause)}`);
+  const alike = beforeTheCut(largestGroup(shared, (cause) => `${cause.reason} ${byReason(cause)}`));
   const newest = alike[alike.length - 1];
   const held = affectedAround(scan, affected, nowUs - (nowUs % holdUs));
   const own = held && findRequestCause(evidenceFor(scan, [held]), actions, held);
   const isAlike = own && alike.some(({ reason, part }) => reason === own.reason && part === own.part);
   const example = held && isAlike ? held.number : newest.example;
   return {
-    ...newest,
     ...sharedNames(evidence, newest, alike),
     example,
     affected,
     scannedFromUs: scan.fromUs,
   };
+}
+
+/** A node that is cut off reaches nobody, which does not make all others unreachable. Its callers' view counts. */
+function beforeTheCut<T extends RequestCause>(causes: T[]): T[] {
+  const unreachable = causes.flatMap(({ reason, others = [] }) => (reason === 'unreachable' ? others : []));
+  const outside = causes.filter(({ part }) => !unreachable.includes(part));
+  return outside.length > 0 ? outside : causes;
 }
 
 function largestGroup<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
@@ -190,13 +196,9 @@ function largestGroup<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
 }
 
 /** The nodes that the causes name together. Different members of one group are called by the group. */
-function sharedNames(
-  evidence: Evidence,
-  { reason, part, others }: RequestCause,
-  alike: readonly RequestCause[],
-): Pick<RequestCause, 'reason' | 'part' | 'others'> {
-  if (['wait', ...ENDED_FAULT_REASONS, 'lostOnLink', 'addedLatency'].includes(reason))
-    return { reason, part, others };
+function sharedNames(evidence: Evidence, newest: RequestCause, alike: readonly RequestCause[]): RequestCause {
+  const { reason, part } = newest;
+  if (['wait', ...ENDED_FAULT_REASONS, 'lostOnLink', 'addedLatency'].includes(reason)) return newest;
   const isOne = alike.every((one) => one.part === part);
   const { group } = evidence.node(part);
   const isGroup = !isOne && alike.every((one) => evidence.node(one.part).group === group);
@@ -204,8 +206,8 @@ function sharedNames(
     .filter((one) => isGroup || OF_ANY_CALLER.includes(reason) || one.part === part)
     .flatMap((one) => one.others ?? []);
   return {
+    ...(isGroup ? ofGroup(newest, group) : newest),
     reason: reason === 'unreachable' && !isOne ? 'cutOff' : reason,
-    part: isGroup ? group : part,
     others: [...new Set(named)].sort(),
   };
 }

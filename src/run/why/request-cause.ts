@@ -58,7 +58,11 @@ export function findRequestCause(
   if (isHealed && request.start.atUs < healedUs)
     return diagnosis.loss
       ? { reason: 'lostEarlier', part: '' }
-      : (findCrowding(evidence, request, diagnosis, null) ?? { reason: 'leftover', part: '' });
+      : (findCrowding(evidence, request, diagnosis, null) ?? {
+          reason: 'leftover',
+          part: '',
+          what: faults.every(({ input }) => input.action === 'spike') ? 'spike' : 'fault',
+        });
   const policy = refusal?.policy === 'circuit-breaker' ? 'openBreaker' : refusal?.policy;
   if (refusal && policy && isReason(policy)) return { reason: policy, part: node, others: [refusal.to] };
   const fault = isHealed ? null : findFault(diagnosis);

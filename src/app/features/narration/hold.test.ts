@@ -172,6 +172,21 @@ it('shows a violation at once, but not each new wording of it', () => {
   });
 });
 
+it('does not tell one harm twice when it moves to another place', () => {
+  const stale = (text: string, place: number): PlacedSentence => ({
+    ...event(text, place),
+    metrics: 'stale',
+  });
+  const texts = play({
+    0: narration([stale('Reads were stale during the fault.', 3)]),
+    1_250: narration([stale('Reads were stale after it too.', 1)]),
+  });
+  expect(Object.values(texts).slice(1)).toEqual([
+    'db crashed. Reads were stale during the fault.',
+    'db crashed. Reads were stale after it too.',
+  ]);
+});
+
 it('shows the totals of a paused run, and the sentence of a lesson step, at once', () => {
   const held = holdNarration(null, narration([errors]), 0, true);
   const step: Narration = {

@@ -43,6 +43,10 @@ function findSame<T extends PlacedSentence>(sentences: readonly T[], one: Placed
   return sentences.find((other) => textOf(other) === textOf(one));
 }
 
+function hasSameSubject(a: PlacedSentence, b: PlacedSentence): boolean {
+  return a.place === b.place || (a.metrics !== undefined && a.metrics === b.metrics);
+}
+
 function hasRoom(sentences: readonly PlacedSentence[]): boolean {
   return sentences.map(textOf).join(' ').length <= MAX_LENGTH;
 }
@@ -94,7 +98,7 @@ export function holdNarration(
   const sinceMsOf = (one: PlacedSentence): number =>
     Math.min(...waitingKeys(one).map((key) => old?.waitingSinceMs.get(key) ?? nowMs));
   for (const next of wanted.filter((one) => !findSame(sentences, one))) {
-    const isReplaced = (one: ShownSentence): boolean => one.place === next.place && !findSame(wanted, one);
+    const isReplaced = (one: ShownSentence): boolean => hasSameSubject(one, next) && !findSame(wanted, one);
     const [before, staying] = [old?.sentences.find(isReplaced), sentences.find(isReplaced)];
     const isReworded = next.topic !== undefined && next.topic === before?.topic;
     // The action does not wait, nor do news or new words for a fact whose place has just become empty.
@@ -109,7 +113,7 @@ export function holdNarration(
     const isViolation = next.violation !== undefined && next.violation !== before?.violation;
     if (nowMs - sinceMsOf(next) < waitMs && !isViolation) waiting.push(next);
     else {
-      sentences = sentences.filter((one) => one !== staying);
+      sentences = sentences.filter((one) => !isReplaced(one));
       const readFromMs = Math.max(nowMs, ...sentences.map(({ readAtMs }) => readAtMs));
       sentences.push({ ...next, shownAtMs: nowMs, readAtMs: readFromMs + readingMs(next) });
     }

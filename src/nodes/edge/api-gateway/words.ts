@@ -41,7 +41,7 @@ export const WORDS: Readonly<Record<Cause, readonly [chip: string, reason: strin
   policyFailed: ['no decision', 'it fails closed without a decision from the policy engine'],
   unavailable: ['no server', 'the service has no healthy server with spare capacity'],
   breakerOpen: ['breaker open', 'its circuit breaker has stopped the calls to the service'],
-  tooLate: ['timeout', 'the service times out'],
+  tooLate: ['timeout', 'the call times out'],
 };
 
 const ALL_CAUSES = Object.keys(CAUSES) as Cause[];

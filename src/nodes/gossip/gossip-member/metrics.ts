@@ -10,8 +10,8 @@ export const metrics: Readonly<Record<string, MetricSpec>> = {
   }),
   dead: withHarm(gauge('members', 'members that it has marked dead', 'less', 'memory'), {
     to: 'capacity',
-    one: 'member counts as dead, for example',
-    many: 'members count as dead, for example',
+    one: 'member is marked dead',
+    many: 'members are marked dead',
     rank: -1,
   }),
   knowsRumour: gauge('', '1 when it has heard the rumour', 'more', 'memory'),

@@ -38,7 +38,7 @@ export const displayed = withDisplay(kind, {
     whyWaiting: whyCandidateWaits,
     explains: ({ me, it, isGone }) =>
       isGone && it === me ? 'a new leader has to wait until the old lease expires' : null,
-    spare: 'requests need no leader, only its writes do',
+    spare: 'clients use the storage without the leader',
     leads: { mode: 'holding', says: 'is the leader' },
   },
   steps: {

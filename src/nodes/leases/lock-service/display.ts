@@ -40,12 +40,24 @@ function summary({ durable }: LockServiceState, params: ServiceContext['params']
   };
 }
 
-function whileGone({ gone, nodes }: DowntimeContext): string | null {
-  const leader = nodes.find(
+function recklessLeader(nodes: DowntimeContext['nodes']): string | undefined {
+  return nodes.find(
     (node) =>
       node.params.ignoresClock === true && stateOf(node, LEASE_CANDIDATE)?.leasing.lease.mode === 'holding',
-  );
-  if (leader) return `nobody can renew the lease, but {${leader.id}} ignores its expiry and stays leader`;
+  )?.id;
+}
+
+function missed(nodes: DowntimeContext['nodes']): string {
+  const leader = recklessLeader(nodes);
+  return leader === undefined
+    ? 'nobody can acquire or renew the lock, so whoever obeys it stops working'
+    : `nobody can renew the lease, but {${leader}} ignores its expiry and stays leader`;
+}
+
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
+  const leader = recklessLeader(nodes);
+  if (leader !== undefined)
+    return `nobody can renew the lease, but {${leader}} ignores its expiry and keeps sending writes`;
   return gone.params.showsLease === true ? 'nobody can renew or acquire the lease' : null;
 }
 
@@ -55,7 +67,7 @@ export const displayed = withDisplay(kind, {
     params.showsLease ? leaseSummary(state.durable, clockUs) : summary(state, params),
   narration: {
     whileGone,
-    missed: 'nobody can acquire or renew the lock, so whoever obeys it stops working',
+    missed,
     spare: 'a majority of the lock servers is enough',
   },
   inspect: ({ station, durable }: LockServiceState, _params, clockUs) => ({

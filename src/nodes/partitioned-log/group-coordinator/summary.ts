@@ -7,8 +7,8 @@ import type { CoordinatorContext, CoordinatorState } from './state';
 export const metrics: Readonly<Record<string, MetricSpec>> = {
   lag: withHarm(gauge('records', 'records written but not yet committed by the group', 'less'), {
     to: 'users',
-    one: 'record is not committed by consumers',
-    many: 'records are not committed by consumers',
+    one: 'record waits for a consumer’s commit',
+    many: 'records wait for a consumer’s commit',
     isBacklog: true,
     isShared: true,
   }),

@@ -122,7 +122,10 @@ function lostOf(seen: Watched<Params>): Coins['lost'] {
   const value = Math.max(known, coinsMissingIn(seen.world, seen.node.id) / AMOUNT);
   return {
     value,
-    says: `${value > 0 && known === 0 ? 'unnoticed ' : ''}partial ${value === 1 ? 'transfer' : 'transfers'}`,
+    says:
+      value > known
+        ? `partial, ${value - known} unnoticed`
+        : `partial ${value === 1 ? 'transfer' : 'transfers'}`,
     stress: value > 0 ? 'hurts' : 'calm',
   };
 }

@@ -46,6 +46,7 @@ export const displayed = withDisplay(kind, {
         ? 'the newest slow trace spent the most time in {it}'
         : null,
     missed: 'no trace is kept any more',
+    whenBack: ({ gone }) => `no trace was kept while {${gone.id}} was unavailable`,
   },
   steps: { events: { decision: '{me} decides whether to keep a trace' } },
 });

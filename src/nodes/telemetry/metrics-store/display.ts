@@ -23,6 +23,7 @@ export const displayed = withDisplay(kind, {
       return isBlind(state) ? '{me} sees nothing, so no error can fire an alert' : null;
     },
     missed: 'nobody reads the metrics, so no alert can fire',
+    whenBack: ({ gone }) => `no alert could fire while {${gone.id}} was unavailable`,
   },
   steps: { events: { scrape: '{me} scrapes the metrics of its servers' } },
 });

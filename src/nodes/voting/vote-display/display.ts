@@ -17,6 +17,7 @@ export const displayed = withDisplay(kind, {
   }),
   narration: {
     missed: 'nobody sees the result',
+    whenBack: ({ gone }) => `nobody saw the current result while {${gone.id}} was unavailable`,
   },
   steps: { events: { look: '{me} polls for the standings' } },
 });

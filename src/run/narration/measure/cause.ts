@@ -8,6 +8,7 @@ import { isCut } from '../../why/reach';
 import { waitAt } from '../../why/waits';
 import { nodesIn, type NarrationContext } from '../context';
 import type { Fact, FactOf, RequestFact, ToldCause } from '../facts';
+import { isSpike } from '../spike';
 
 const OUTCOMES: Readonly<Partial<Record<RequestFact['kind'], AffectedRequests['outcome']>>> = {
   outage: 'failed',
@@ -90,7 +91,9 @@ function allUnreachable(context: NarrationContext, { part, others = [] }: Failur
   const alike = nodes
     .filter(({ id, kind }) => kinds.includes(kind) && visibility.isDrawn(id))
     .filter((one) => callers.length > 0 && callers.every((from) => isCut(session.model, world, from, one)));
-  return [...new Set([...others, ...alike.map(({ id }) => id)])].sort();
+  return [...new Set([...others, ...alike.map(({ id }) => id)])].sort((a, b) =>
+    a.localeCompare(b, 'en', { numeric: true }),
+  );
 }
 
 /** @param others the failures of clients that the charts do not count. The cause is told after them, so it is theirs too */
@@ -109,6 +112,9 @@ export function measureCause(
   const holdUs = EXAMPLE_SEC * context.session.spec.scenario.pace * US_PER_S;
   const found = affected && findCommonCause(context.session, context.nowUs, affected, holdUs);
   if (!found) return null;
+  // Without the spike they would fail just the same.
+  const failsAnyway = fact.kind === 'outage' && !fact.isNew && context.action.alsoOpen.length > 0;
+  if (failsAnyway && isSpike(context.action.input) && ['busy', 'queued'].includes(found.reason)) return null;
   const isPast = ['idle', 'unproven', 'errorsStopped'].includes(fact.kind);
   const wasFull =
     CROWDING.includes(found.reason) &&

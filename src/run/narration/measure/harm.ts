@@ -58,6 +58,12 @@ function groupSources(
 const indicesOf = (sources: readonly Source[], isGauge: boolean): number[] =>
   sources.filter((one) => one.isGauge === isGauge).map(({ index }) => index);
 
+/** The growth of the counters per microsecond of the baseline. */
+function usualRate({ session, baseline }: NarrationContext, sources: readonly Source[]): number {
+  const before = storedWindows(session, baseline.fromUs).filter(({ fromUs }) => fromUs < baseline.toUs);
+  return countIn(before, indicesOf(sources, false)) / Math.max(1, baseline.toUs - baseline.fromUs);
+}
+
 /** The growth of the counters since the first fault, plus the present value of the gauges. */
 function amountOf(context: NarrationContext, sources: readonly Source[], usual: number): Amount {
   const gauges = indicesOf(sources, true);
@@ -118,11 +124,10 @@ function measureLevel(context: NarrationContext, sources: readonly Source[]): Fa
 }
 
 function measureCount(context: NarrationContext, sources: readonly Source[]): Fact | null {
-  const { session, startUs, actionUs, nowUs, baseline } = context;
+  const { session, startUs, actionUs, nowUs } = context;
   const counters = indicesOf(sources, false);
   if (context.total(counters) === 0) return null;
-  const before = storedWindows(session, baseline.fromUs).filter(({ fromUs }) => fromUs < baseline.toUs);
-  const usualPerUs = countIn(before, counters) / Math.max(1, baseline.toUs - baseline.fromUs);
+  const usualPerUs = usualRate(context, sources);
   const amount = amountOf(context, sources, usualPerUs * (nowUs - startUs));
   const recent = countIn(storedWindows(session, Math.max(startUs, nowUs - ONGOING_US)), counters);
   const isOngoing = isUnusual(recent, usualPerUs * ONGOING_US);
@@ -133,7 +138,7 @@ function measureCount(context: NarrationContext, sources: readonly Source[]): Fa
   const hasPaused = countIn(storedWindows(session, nowUs - PAUSE_US), counters) === 0;
   return {
     kind: isOngoing ? 'harm' : 'pastHarm',
-    amount: { ...amount, isNew, hasPaused },
+    amount: { ...amount, isNew, hasPaused, ...(usualPerUs > 0 && { exceedsUsual: true }) },
     metrics: [amount.harm.metric],
   };
 }
@@ -142,7 +147,12 @@ function measureCount(context: NarrationContext, sources: readonly Source[]): Fa
 function measureSources(context: NarrationContext, sources: readonly Source[]): Fact | null {
   const measure = sources[0].isGauge ? measureLevel : measureCount;
   const isolated = context.isolatedIds();
-  const reliable = sources.filter(({ harm, owner }) => harm.isShared ?? !isolated.includes(owner?.id ?? ''));
+  // The gauge of a node that is down stands still. That is right only for work that it has stored.
+  const isFrozen = ({ harm, owner, isGauge }: Source): boolean =>
+    isGauge && owner?.up === false && !harm.isBacklog;
+  const reliable = sources.filter(
+    (one) => one.harm.isShared ?? !(isolated.includes(one.owner?.id ?? '') || isFrozen(one)),
+  );
   const fact = reliable.length > 0 ? measure(context, reliable) : null;
   return fact && reliable.length < sources.length ? measure(context, sources) : fact;
 }
@@ -216,7 +226,11 @@ export function measureLosses(context: NarrationContext): Amount[] {
   const keyOf = ({ harm }: Amount): string => harm.sameLoss ?? harm.many;
   return grown
     .filter((loss) => loss === grown.find((other) => keyOf(other) === keyOf(loss)))
-    .map(({ parts, ...loss }) => ({ ...loss, shares: sharesOf(context, parts) }));
+    .map(({ parts, ...loss }) => {
+      const expected = usualRate(context, parts) * (context.nowUs - context.startUs);
+      const exceedsUsual = expected > 0 ? isUnusual(loss.count, expected) : undefined;
+      return { ...loss, exceedsUsual, shares: sharesOf(context, parts) };
+    });
 }
 
 /** Where a loss happened, if a card shows it, or if several cards could: a chart or a card may count only one. */

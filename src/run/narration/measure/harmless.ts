@@ -4,6 +4,7 @@ import { displayOf, type KindNarration } from '../../../nodes/display/index';
 import { laggingReplicas } from '../../recovery/replicas';
 import { node, nodes, say, type NarrationPart } from '../../shared/narration-parts';
 import { isRunning, type NarrationContext } from '../context';
+import type { Fact, Requests } from '../facts';
 import { affectedNodes } from '../group-faults';
 import { isSpike } from '../spike';
 import { hasRunningPeer, victimOf } from './kinds';
@@ -42,6 +43,14 @@ function whoTakesOver(context: NarrationContext, gone: readonly SimNode[]): Narr
   const wereCalled = ids.some((id) => context.rate(`${id}.requests.arrived`, context.baseline) > 0);
   if (wereCalled || ids.length > MAX_NAMED || gone.some((one) => context.sources.includes(one))) return null;
   return say`none has needed ${nodes(ids)}`;
+}
+
+/** Why the newest fault has added nothing to the impact of an earlier one, where its target's kind can tell. */
+export function measureUnneeded(context: NarrationContext, { errors }: Requests): Fact | null {
+  const gone = !context.isSingleFault && !errors?.own && victimOf(context);
+  const when = gone && wordsOf(context, gone).neededOnly;
+  const says = when && context.ifDrawn(say`${node(gone.id)} is needed only ${when}`);
+  return says ? { kind: 'risk', says, tone: 'calm' } : null;
 }
 
 /** Why a fault has no impact. The caller has measured that it has none. */

@@ -9,7 +9,7 @@ import { measureCause, measureWait } from './cause';
 import { hasAnyDamage, measureDamage } from './damage';
 import { measureHarm } from './harm';
 import { askCustomAction, askDowntime, askMissedWork, askNodes } from './kinds';
-import { whyHarmless } from './harmless';
+import { measureUnneeded, whyHarmless } from './harmless';
 import { measureLeadership } from './leadership';
 import {
   measureOutOfMemory,
@@ -19,7 +19,13 @@ import {
   measureUserEntry,
 } from './reactions';
 import { measureRemainder } from './recovery';
-import { wereDegraded, measureRequests, measureSilentClients, measureSpikeLoad } from './requests';
+import {
+  wereDegraded,
+  measurePastSilence,
+  measureRequests,
+  measureSilentClients,
+  measureSpikeLoad,
+} from './requests';
 import { measureRetryStorm } from './retries';
 
 /** For this long after a healing, the charts' window still shows the fault. */
@@ -70,6 +76,7 @@ export function measureFacts(context: NarrationContext): Fact[] {
   return found([
     ...always,
     measureSpikeLoad(context, requests),
+    measurePastSilence(context),
     ...afterwards,
     !isTroubled && whyStillLosing,
   ]);
@@ -113,7 +120,8 @@ function duringFault(
     askCustomAction(context),
     askDowntime(context, 'downtime'),
     askMissedWork(context),
-    askNodes(context, 'risk'),
+    askNodes(context, 'risk') ??
+      (!isCalm && requests.kind !== 'tooEarly' && measureUnneeded(context, requests.requests)),
     // Explanations are in the present tense, and most of them explain errors. Only a wait knows of several faults.
     (requests.kind !== 'errorsStopped' || hasDamage) &&
       (context.isSingleFault || (!wait && cause?.kind !== 'wait')) &&

@@ -1,5 +1,5 @@
 /** Asks node kinds for their own sentences. They tell the effect of the newest fault. */
-import { parseLinkTarget } from '../../../kernel/shared/input';
+import { parseLinkTarget, parseSides } from '../../../kernel/shared/input';
 import { localTimeUs } from '../../../kernel/node/lifecycle';
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { SimNode } from '../../../kernel/world';
@@ -34,6 +34,20 @@ function mayAskKinds(context: NarrationContext): boolean {
 /** The target of a fault that keeps it from responding, or did so until it was healed. */
 export function victimOf(context: NarrationContext): SimNode | undefined {
   return makesUnavailable(context.action.input) && mayAskKinds(context) ? context.target : undefined;
+}
+
+/** The one node that a partition, as the only fault, separates from all others on screen, as an isolation does. */
+function loneSide({
+  action: { input },
+  isSingleFault,
+  nodes,
+  visibility,
+}: NarrationContext): SimNode | undefined {
+  if (input.action !== 'partition' || !isSingleFault) return undefined;
+  const sides = parseSides(input.target) ?? [];
+  const lone = sides.filter(({ length }) => length === 1).flat();
+  const isWhole = nodes.every(({ id }) => sides.flat().includes(id) || !visibility.isDrawn(id));
+  return isWhole && lone.length === 1 ? nodes.find(({ id }) => id === lone[0]) : undefined;
 }
 
 /** The nodes as `gone` leaves them. One that another fault has isolated or paused is as good as down. */
@@ -73,7 +87,7 @@ export function askCustomAction(context: NarrationContext): Fact | null {
 
 /** The state of the system while the target is unavailable; or how the target has recovered. */
 export function askDowntime(context: NarrationContext, kind: 'downtime' | 'comeback'): Fact | null {
-  const victim = victimOf(context);
+  const victim = victimOf(context) ?? loneSide(context);
   const says =
     victim && askKind(context, victim, victim, context.action.healedUs === null ? 'whileGone' : 'whenBack');
   if (!says) return null;
@@ -133,9 +147,11 @@ export function askMissedWork(context: NarrationContext): Fact | null {
   const isMissed = (one: SimNode): boolean =>
     displayOf(context.kindOf(one)).narration?.missed !== undefined && isCutOff(context.world, one);
   const victim = !context.followsRejection && (goneTarget(context) ?? context.nodes.find(isMissed));
-  const says =
+  const missed =
     victim && !hasRunningPeer(context, victim) && displayOf(context.kindOf(victim)).narration?.missed;
-  return says ? { kind: 'missedWork', says: say`${says}` } : null;
+  const says =
+    missed && context.ifDrawn(withLinks(typeof missed === 'string' ? missed : missed(context.nodes)));
+  return says ? { kind: 'missedWork', says } : null;
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Measures what clients observe, with the signals of the charts: the same clients, windows and counts. */
 import { lastCountUs } from '../../../kernel/metrics/readings';
+import { takesDown } from '../../../kernel/shared/input';
 import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import { gridAt, windowStart, type SignalScope } from '../../../scenario/lab/signals';
 import { STUCK_MS } from '../../../scenario/text/signal-format';
@@ -16,6 +17,7 @@ import {
 } from '../../metrics/signals';
 import { isRunning, type NarrationContext } from '../context';
 import type { Fact, RequestFact, Requests } from '../facts';
+import { affectedNodes } from '../group-faults';
 import { isSpike } from '../spike';
 import { goneTarget } from './kinds';
 import { judgeClasses } from './recovery';
@@ -117,6 +119,11 @@ function measureErrors(
     ...total,
     reason: sharedReason(total.count, startUs),
     ownReason: sharedReason(total.own, context.action.input.atUs),
+    precedeAction:
+      context.total(
+        endCounters(sources, ERROR_REASONS),
+        Math.max(startUs, context.action.input.atUs - QUIET_US),
+      ) > total.own,
     quietUs: nowUs - lastEndUs({ context, sources }, ERROR_REASONS),
     isUsual:
       total.count >= usual / 2 && total.count <= limit(usual) && now.errors <= 2 * limit(baseline.errors),
@@ -296,6 +303,19 @@ function findSlowdown(clients: Clients): RequestFact | null {
 export function measureSilentClients({ sources, visibility }: NarrationContext): Fact | null {
   const nodes = sources.filter((one) => !isRunning(one) && visibility.isDrawn(one.id)).map(({ id }) => id);
   return nodes.length > 0 ? { kind: 'silentClients', nodes } : null;
+}
+
+/** Clients on screen that run again after the latest fault had stopped them. */
+export function measurePastSilence({
+  sources,
+  visibility,
+  action: { input, alsoHealed },
+}: NarrationContext): Fact | null {
+  const stopped = [input, ...alsoHealed].filter(({ action }) => takesDown(action)).flatMap(affectedNodes);
+  const nodes = sources
+    .filter((one) => isRunning(one) && stopped.includes(one.id) && visibility.isDrawn(one.id))
+    .map(({ id }) => id);
+  return nodes.length > 0 ? { kind: 'silentClients', nodes, isPast: true } : null;
 }
 
 /** The signals of each whole second between two times, up to a limit. */

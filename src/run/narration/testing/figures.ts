@@ -154,7 +154,7 @@ const CLAIMS: readonly Claim[] = [
   [`loses (${NUMBER}) % of`, (sample, n) => wasGiven(sample, numberOf(n) / 100)],
   [`take (${NUMBER}) ?ms longer`, (sample, n) => wasGiven(sample, 1000 * numberOf(n))],
   [
-    `${COUNT} requests? (?:from [^.:]+? )?(?:failed|timed out|(?:was|were) (?:rejected|dropped|lost))${PERIOD}`,
+    `${COUNT} requests? (?:from [^.:]+? )?(?:failed|timed out|(?:was|were) (?:rejected|dropped|lost in flight))${PERIOD}`,
     (sample, n, isOwn, total, period) => {
       const since = (sec: number): number =>
         chartedErrors(sample.session, namedIn(sample.text), sec * US_PER_S);

@@ -11,6 +11,7 @@ import {
   say,
   wordCount,
 } from '../../shared/narration-parts';
+import { actionNoun } from '../action-words';
 import type { Amount, FactOf, Violation } from '../facts';
 import type { NarrationPart, Statement } from '../narration';
 import { countPart, earlier, splitTotal, still, type Scene } from './onset';
@@ -25,11 +26,17 @@ function whereWords(shares: Amount['shares']): NarrationPart[] {
   return say` (${each.reduce((all, one) => say`${all}, ${one}`)})`.map((part) => ({ ...part, brief: '' }));
 }
 
+/** Harm that the healthy system has too is not all the work of the fault. */
+function usualWords({ tightness }: Scene, { exceedsUsual }: Amount): string {
+  if (exceedsUsual === undefined || (exceedsUsual && tightness > 0)) return '';
+  return exceedsUsual ? ', more than usual' : ', as happens without a fault too';
+}
+
 function totalWords(scene: Scene, amount: Amount): NarrationPart[] {
   const { count, harm, shares, isGauge } = amount;
   const { told, period } = isGauge ? { told: count, period: [] } : splitTotal(scene, amount);
   const why = harm.because === undefined || scene.tightness > 0 ? '' : `: ${harm.because}`;
-  return say`${countPart(told, harm.one, harm.many)}${told === count ? whereWords(shares) : []}${period}${why}`;
+  return say`${countPart(told, harm.one, harm.many)}${told === count ? whereWords(shares) : []}${period}${why || usualWords(scene, amount)}`;
 }
 
 type Level = Pick<Amount, 'count' | 'harm' | 'shares' | 'isNew' | 'peers'>;
@@ -38,7 +45,8 @@ type Level = Pick<Amount, 'count' | 'harm' | 'shares' | 'isNew' | 'peers'>;
 function levelWords({ count, harm, shares, isNew, peers = [] }: Level): NarrationPart[] {
   const [one, many] = [harm.one, harm.many].map((words) => (isNew ? words : still(words)));
   const others = peers.length > MAX_PEERS ? 'others of its group' : listed(peers);
-  const also = peers.length > 0 ? [running(`, and about as many at ${others}`)] : [];
+  const also =
+    peers.length > 0 ? [running(`, and about as many at ${others}`, ', and elsewhere in its group')] : [];
   return say`${countPart(count, one, many)}${whereWords(shares)}${also}`;
 }
 
@@ -96,8 +104,11 @@ export function damageWords(scene: Scene, fact: FactOf<'violation' | 'loss'>): S
   let words = isCounted ? lost : violationWords(scene, told);
   // A count goes on growing, so it is not only earlier.
   const isCounting = told.metric !== undefined;
+  const { input, firstFaultUs } = scene.action;
+  const since =
+    firstFaultUs < input.atUs ? 'since the first fault' : say`since ${actionNoun(scene.action, true)} began`;
   const older = (parts: NarrationPart[]): NarrationPart[] =>
-    isCounting ? say`${parts} since the first fault` : earlier(parts);
+    isCounting ? say`${parts} ${since}` : earlier(parts);
   if (isOlder) words = older(isCounting ? words : violationWords(scene, told, told.brief));
   const see = (text: string): NarrationPart => link(text, { event: told.event });
   return {

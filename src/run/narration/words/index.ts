@@ -4,7 +4,7 @@ import { cardOf } from '../../../scenario/cards/cards';
 import { unitOf } from '../../../scenario/cards/palette';
 import { formatLatency, formatRate } from '../../../scenario/text/signal-format';
 import { claim, event, node, nodes, running, say, withLinks } from '../../shared/narration-parts';
-import { describeCause, FAULT_REASONS, isAboutRequests } from '../../why/cause';
+import { describeCause, FAULT_REASONS, isAboutRequests, ofGroup } from '../../why/cause';
 import type { Fact, FactOf, Leadership, Remainder, ToldCause } from '../facts';
 import type { NarrationPart, Statement } from '../narration';
 import { formatSeconds } from '../../shared/quantities';
@@ -94,8 +94,6 @@ function causeWords({ tightness }: Scene, cause: ToldCause, ownWords?: Narration
   const alone = ownWords ?? withLinks(describeCause(cause, briefFormOf(cause)));
   const brief = ([...FAULT_REASONS, 'wasFull'].includes(reason) ? event : claim)(alone);
   if (!isOfLatest || tightness > 1) return { parts, brief };
-  if (reason === 'leftover')
-    return { parts: say`the latest of them were sent before the fault ended`, brief };
   if (isAboutRequests(reason)) return { parts: withLinks(describeCause(cause, 'latest')), brief };
   const verb = affected.outcome === 'fallback' ? 'got a fallback' : 'failed';
   return { parts: say`the latest ${verb} because ${parts}`, brief };
@@ -104,7 +102,7 @@ function causeWords({ tightness }: Scene, cause: ToldCause, ownWords?: Narration
 /** A cause is put down to a group or to one of its members, depending on which of them the last requests have met. */
 function groupCauseWords({ session: { model } }: Scene, cause: ToldCause): NarrationPart[][] {
   const member = model.nodes.find(({ id }) => id === cause.part);
-  return member ? [withLinks(describeCause({ ...cause, part: member.group }, briefFormOf(cause)))] : [];
+  return member ? [withLinks(describeCause(ofGroup(cause, member.group), briefFormOf(cause)))] : [];
 }
 
 function remainderWords(scene: Scene, remainder: Remainder): Statement {
@@ -145,7 +143,9 @@ export function factWords(scene: Scene, fact: Fact): Statement {
     case 'wait':
       return fact.cause ? causeWords(scene, fact.cause, fact.says) : { parts: fact.says };
     case 'silentClients':
-      return { parts: say`no requests are sent${fromWords(ids)} now` };
+      return fact.isPast
+        ? pastWords(say`no requests were sent${fromWords(ids)} during the outage`)
+        : { parts: say`no requests are sent${fromWords(ids)} now` };
     case 'outOfMemory':
       return pastWords(
         say`${ids.length > MAX_NAMED ? countPart(ids.length, 'node') : nodes(ids)} ran out of memory`,

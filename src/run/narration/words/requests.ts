@@ -5,6 +5,7 @@ import type { ErrorReason, Span } from '../../metrics/signals';
 import { claim, event, node, nodes, running, say } from '../../shared/narration-parts';
 import { countWords } from '../../shared/quantities';
 import { actionNoun } from '../action-words';
+import { makesUnavailable } from '../context';
 import type { Errors, FactOf, RequestFact, Requests } from '../facts';
 import type { NarrationPart, Statement } from '../narration';
 import { countPart, followsOtherFaults, splitTotal, type Scene } from './onset';
@@ -18,7 +19,7 @@ const VERBS: Readonly<Record<ErrorReason, Record<'one' | 'many' | 'lately', stri
   failed: { one: 'failed', many: 'failed', lately: 'failing' },
   rejected: { one: 'was rejected', many: 'were rejected', lately: 'rejected' },
   dropped: { one: 'was dropped', many: 'were dropped', lately: 'dropped' },
-  lost: { one: 'was lost', many: 'were lost', lately: 'lost' },
+  lost: { one: 'was lost in flight', many: 'were lost in flight', lately: 'lost in flight' },
 };
 
 /** ` from users`; empty without names. */
@@ -87,6 +88,20 @@ function quietWords(scene: Scene, { errors }: Requests): string {
   return `, none in the last ${Math.floor(errors.quietUs / US_PER_S)} s`;
 }
 
+/** A sentence on errors that have paused. After a healing it says so also without its numbers, since a verdict takes longer. */
+function pausedWords(scene: Scene, parts: NarrationPart[], requests: Requests): Statement {
+  if (
+    scene.action.healedUs === null ||
+    (requests.errors?.quietUs ?? 0) < 2 * US_PER_S ||
+    quietWords(scene, requests) === ''
+  )
+    return lastingWords(parts, requests);
+  return { parts, brief: claim(latelyWords(scene, requests)) };
+}
+
+const latelyWords = (scene: Scene, requests: Requests): NarrationPart[] =>
+  say`${errorWords(scene, requests)}, but not in the last seconds`;
+
 /** The errors since the first fault, if there are any, and then another clause. */
 function afterErrors(scene: Scene, requests: Requests, clause: NarrationPart[]): NarrationPart[] {
   const quiet = scene.tightness > 0 ? '' : quietWords(scene, requests);
@@ -134,13 +149,14 @@ function ongoingWords(scene: Scene, { requests, mostHang }: FactOf<'errors'>, er
   const rate = scene.tightness > 0 ? '' : errorRateWords(requests);
   const detail = isOngoing ? rate : quietWords(scene, requests);
   const parts = say`${count}${fallbacks.length > 0 ? fallbacks : running(detail)}`;
+  if (!isOngoing && fallbacks.length === 0) return pausedWords(scene, parts, requests);
   if (!isOngoing || errors.own < 2) return lastingWords(parts, requests);
   // This tense is still true just after the last error.
   const verb = `have been ${VERBS[errors.ownReason].lately}`;
   const isOlderToo = followsOtherFaults(scene) && errors.count > errors.own;
   const end =
     isOlderToo && fallbacks.length === 0
-      ? say` since before ${actionNoun(scene.action, scene.tightness > 0)}`
+      ? say` ${errors.precedeAction ? 'since before' : 'again since'} ${actionNoun(scene.action, scene.tightness > 0)}`
       : fallbacks;
   return {
     parts: scene.tightness > 1 ? say`requests${fromWords(requests.names)} ${verb}${end}` : parts,
@@ -197,7 +213,8 @@ export function requestWords(scene: Scene, fact: RequestFact): Statement {
       return lastingWords(afterErrors(scene, requests, degradationWords(scene, fact)), requests);
     case 'unproven': {
       if (!fact.failing)
-        return lastingWords(
+        return pausedWords(
+          scene,
           say`${errors}${running(quiet && `${quiet}, which is too short to be sure`)}`,
           requests,
         );
@@ -209,8 +226,9 @@ export function requestWords(scene: Scene, fact: RequestFact): Statement {
       if (fact.without !== undefined && !scene.hasReaction)
         return { parts: say`${errors}${running(quiet)}: new ones succeed without ${node(fact.without)}` };
       const parts = say`${errors}${running(quiet, ', but new ones succeed')}`;
-      if (!scene.isRecovered) return { parts };
-      return { ...lastingWords(say`${errors}${running(quiet)}`, requests), alsoTrue: [parts] };
+      const alsoTrue = [parts, latelyWords(scene, requests)];
+      if (!scene.isRecovered) return { parts, alsoTrue };
+      return { ...lastingWords(say`${errors}${running(quiet)}`, requests), alsoTrue };
     }
     case 'usualErrors':
       return {
@@ -220,7 +238,14 @@ export function requestWords(scene: Scene, fact: RequestFact): Statement {
     case 'idle': {
       const none = idleWords(scene, fact);
       if (!requests.errors) return { parts: none };
-      return { parts: say`${errors}, and ${from.length > 0 ? 'no more are sent' : none}` };
+      const parts = say`${errors}, and ${from.length > 0 ? 'no more are sent' : none}`;
+      const { input, healedUs } = scene.action;
+      if (requests.errors.own > 0 || healedUs !== null || !makesUnavailable(input) || fact.isTrafficOff)
+        return { parts };
+      return {
+        parts,
+        brief: claim(say`${none}, so none is affected by ${actionNoun(scene.action, scene.tightness > 0)}`),
+      };
     }
     case 'tooEarly':
       return { parts: say`no request${from} has failed${running(' so far')}` };

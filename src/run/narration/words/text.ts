@@ -76,6 +76,7 @@ function statementsOf(scene: Scene, frame: Frame, facts: readonly Fact[]): Place
       ...factWords(scene, fact),
       place: fact.kind === 'downtime' ? PLACES.downtime : placeOf(fact, facts),
       topic: [fact.kind, ...(fact.nodes ?? [])].join(' '),
+      metrics: fact.metrics?.length ? fact.metrics.join() : undefined,
     })),
     ...frame.last.map((parts) => ({ parts, place: PLACES.last })),
   ].sort((a, b) => a.place - b.place);
@@ -107,7 +108,12 @@ function playingText(
   ).flatMap((one) => [one, ...(one.alsoTrue ?? []).map((parts) => ({ parts }))]);
   return {
     lastInput: branch.inputs.findLast(({ atUs, muted }) => !muted && atUs <= playheadUs + 1)?.id ?? '',
-    sentences: statements.map((one) => ({ ...briefOf(one), place: one.place, topic: one.topic })),
+    sentences: statements.map((one) => ({
+      ...briefOf(one),
+      place: one.place,
+      topic: one.topic,
+      metrics: one.metrics,
+    })),
     alsoTrue: [...new Set(allTrue.map((one) => textOf(briefOf(one).parts)))],
   };
 }
