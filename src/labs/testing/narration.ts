@@ -26,7 +26,7 @@ function wrongCounts(session: Session, { parts }: Narration): string[] {
     if (!link || !('asked' in link)) return [];
     const count = Number(words.replace(/\D/g, ''));
     const after = textOf(parts.slice(i + 1)).split(/\. |, and (?:[\d,]+|the oldest) request/)[0];
-    if (after.includes(' in flight')) {
+    if (/(are|has been) in flight/.test(after)) {
       const { inFlight } = signalsNow(session, { victims: link.from }, PLAIN_GRID);
       return count === inFlight ? [] : [`${inFlight} requests are in flight`];
     }
