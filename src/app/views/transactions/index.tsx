@@ -71,6 +71,17 @@ function useListing(board: Board, isPointedAt: boolean): Listing | null {
   return listing;
 }
 
+/** The first rows. The last of them gives way to the drawn trip, if that is further down. */
+function rowsThatFit(
+  rows: readonly TransactionRow[],
+  drawn: TransactionRow | undefined,
+  height: number,
+): TransactionRow[] {
+  const first = rows.slice(0, Math.max(1, Math.floor((height + LIST.foot) / LIST.row)));
+  const hidden = rows.slice(first.length).find(({ id }) => id === drawn?.id);
+  return hidden ? [...first.slice(0, -1), hidden] : first;
+}
+
 function TransactionBoard({ board: present, followed }: { board: Board; followed: Followed }) {
   const diagramBox = useRef<HTMLDivElement>(null);
   const size = useSize(diagramBox);
@@ -86,6 +97,7 @@ function TransactionBoard({ board: present, followed }: { board: Board; followed
   const width = size?.width ?? 0;
   const gutterWidth = width > 860 ? 170 : width > 500 ? 100 : 52;
   const isBlocked = participants.some((_, i) => lockQueueAt(board, i).at(0)?.standing === 'blocked');
+  const listed = rowsThatFit(listing?.rows ?? board.transactions, trip, size?.height ?? 0);
   const style: CSSProperties = {
     gridTemplateColumns: `${gutterWidth}px repeat(${nodes.length}, minmax(0, 1fr))`,
   };
@@ -152,16 +164,14 @@ function TransactionBoard({ board: present, followed }: { board: Board; followed
             setPointedAt(false);
           }}
         >
-          {(listing?.rows ?? board.transactions)
-            .slice(0, Math.max(1, Math.floor(((size?.height ?? 0) + LIST.foot) / LIST.row)))
-            .map((one) => (
-              <TransactionListItem
-                key={one.id}
-                trip={one}
-                hasPreCommit={hasPreCommit}
-                isShown={one.id === trip?.id}
-              />
-            ))}
+          {listed.map((one) => (
+            <TransactionListItem
+              key={one.id}
+              trip={one}
+              hasPreCommit={hasPreCommit}
+              isShown={one.id === trip?.id}
+            />
+          ))}
         </ol>
         <p data-bad={isBlocked || undefined}>
           {isBlocked ? 'Others cannot book the locked places.' : 'A lock lasts until the decision.'}
