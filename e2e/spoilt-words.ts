@@ -5,8 +5,6 @@ import type { Page } from '@playwright/test';
 export function spoiltWords(page: Page): Promise<string[]> {
   return page.locator('.react-flow__node').evaluateAll((cards) =>
     cards.flatMap((card) => {
-      // Marks that glide to their places pass over each other.
-      for (const one of card.getAnimations({ subtree: true })) if (one instanceof CSSTransition) one.finish();
       const edge = card.getBoundingClientRect();
       const words = [...card.querySelectorAll(':not(.visually-hidden, .visually-hidden *)')].flatMap(
         (element) => {

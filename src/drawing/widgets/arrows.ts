@@ -157,10 +157,12 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
   const textShare = arrow.isCut ? 0.5 : 1;
   const above = { x: along(from, to, textShare / 2).x, y: middle.y - 12 };
   const textStyle = { size: 12, ink: strokeOf(arrow), isBold: true, align: 'middle' } as const;
+  const bounced = arrow.fate === 'turned-back' ? endClearance : 0;
+  const noteAt = { x: middle.x - (Math.sign(to.x - from.x) * bounced) / 2, y: labelY + 21 };
   return [
     ...marks,
     ...(words.length > 0 ? words : fitText(arrow.text.split('|'), above, length * textShare - 4, textStyle)),
-    ...(room >= ROW.noted ? noteOf(arrow, { x: middle.x, y: labelY + 21 }, length - 4, 'middle') : []),
+    ...(room >= ROW.noted ? noteOf(arrow, noteAt, length - bounced - 4, 'middle') : []),
   ];
 }
 

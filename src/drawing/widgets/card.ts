@@ -183,7 +183,8 @@ export function drawDetail(input: CardInput): Mark[] {
   const hasHeaderAtLeft =
     (side ? side === 'left' : height < SHORT_CARD.height) && (isFlat || width >= SHORT_CARD.width);
   const drawHeader = isFlat && !side ? flatHeader : hasHeaderAtLeft ? headerAtLeft : headerOnTop;
-  const [head, belowHeader] = drawHeader(headerOf(input), input);
+  const header = headerOf(input);
+  const [head, belowHeader] = drawHeader(header, input);
   const [stripMarks, room] = withStrip(strip, belowHeader);
   const allWidgets = widgetsOf(details);
   // In a card that its header fills, widgets would cover the name.
@@ -194,6 +195,7 @@ export function drawDetail(input: CardInput): Mark[] {
       ...size,
       nowUs: details.nowUs,
       isFast: input.isFast,
+      isFaulty: header.isFaulty,
       alike: allWidgets.filter(({ is }) => is === data.is),
       signals: summary.signals,
     };

@@ -10,6 +10,8 @@ export interface DrawContext<I extends Widget> extends Size {
   nowUs: number;
   /** The run plays too fast for labels that last a fraction of a second. A widget leaves them out. */
   isFast?: boolean;
+  /** The card's header names a fault, so no line may run through it. */
+  isFaulty?: boolean;
   /** All widgets of this type in expanded cards, including this one, so that they can share columns and scales. */
   alike: readonly I[];
   /** The card's request metrics, if it represents clients. */

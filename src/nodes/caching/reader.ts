@@ -14,8 +14,9 @@ import {
   tripOf,
   type Sent,
 } from '../display/details/sent';
-import { ago, keyWord, rowOf, valueWord } from '../display/details/slots';
+import { keyWord, rowOf, valueWord } from '../display/details/slots';
 import { DATABASE } from '../toolkit/kinds';
+import { lasting } from '../wording/phrases';
 
 /** In real seconds: from when a read is too slow. */
 const LONG_SEC = 1.5;
@@ -83,7 +84,7 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
   }
   if (!answer)
     return {
-      items: [{ form: 'hole', text: `Loading “${name}”`, small: `sent ${ago(waitedUs)}`, state: 'waits' }],
+      items: [{ form: 'hole', text: `Loading “${name}”`, small: `for ${lasting(waitedUs)}`, state: 'waits' }],
       verdict:
         waitedUs > LONG_SEC * seen.secondUs
           ? { text: 'Waits far too long.', stress: 'hurts' }

@@ -2,7 +2,7 @@
 import { diskOf } from '../../kernel/index';
 import type { Watched } from '../display/details/contract';
 import type { LogEntry, LogRow, LogRows } from '../display/details/log';
-import { ago } from '../display/details/slots';
+import { heldUs } from '../display/details/sent';
 import { GROUP_COORDINATOR, LOG_BROKER, RESULTS } from './kinds';
 
 export interface SeenPartition {
@@ -23,7 +23,7 @@ export interface SeenPartition {
   followed: number;
 }
 
-/** A change of readers stays in sight for so many real seconds. */
+/** In a story, a change of readers stays in sight for so many real seconds. */
 const HELD_SEC = 6;
 const COLUMNS = 8;
 /** Up to so many unprocessed records are the ordinary batches of a reader that keeps up. */
@@ -36,11 +36,8 @@ function range(from: number, to: number): number[] {
 }
 
 /** @param consumer limits the choice to the partitions that it reads, or has just handed over */
-export function partitionSeen(
-  { world, nowUs, secondUs }: Watched,
-  consumer?: string,
-): SeenPartition | undefined {
-  const { nodes } = world;
+export function partitionSeen(context: Watched, consumer?: string): SeenPartition | undefined {
+  const { nodes } = context.world;
   const results = nodes.flatMap((node) => diskOf(node, RESULTS) ?? []).at(0);
   const group = nodes.flatMap((node) => diskOf(node, GROUP_COORDINATOR)?.group ?? []).at(0);
   if (!results || !group) return undefined;
@@ -49,7 +46,7 @@ export function partitionSeen(
     const { reader = group.owners[partition], handover } = results.readers.get(partition) ?? {};
     const passed = results.passed.at(partition) ?? 0;
     const end = Math.max(passed, ...logs.map(({ marks }) => marks.at(partition) ?? 0));
-    const isLate = handover && handover.atUs > nowUs - HELD_SEC * secondUs;
+    const isLate = handover && handover.atUs > context.nowUs - heldUs(context, HELD_SEC);
     const one = isLate
       ? { ...handover, next: { reader, done: handover.reached, sinceUs: handover.atUs } }
       : { reader, done: passed, committed: Math.max(0, offset), next: undefined };
@@ -86,10 +83,10 @@ export function isRepeating({ done, committed }: Pick<SeenPartition, 'done' | 'c
 }
 
 /** Says which moment the cards show, while they hold a change of readers. */
-export function momentOf({ nowUs }: Watched, one: SeenPartition | undefined): string | undefined {
+export function momentOf(one: SeenPartition | undefined): string | undefined {
   if (!one?.next) return undefined;
-  const { reader, sinceUs } = one.next;
-  return `when ${reader} ${reader === one.reader ? 'resumed' : 'took over'}, ${ago(nowUs - sinceUs)}`;
+  const { reader } = one.next;
+  return `when ${reader} ${reader === one.reader ? 'resumed' : 'took over'}`;
 }
 
 /** Rows whose columns all cards of the partition share. */

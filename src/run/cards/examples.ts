@@ -1,15 +1,26 @@
 /** In free play a card's example is under way or has just ended. This finds such an example, or does without one. */
 import type { Watched } from '../../nodes/display/details/contract';
 import type { Screen } from '../../nodes/display/details/screen';
-import { hasFailed, periodOf, PRESENT_SEC, unservedRequest } from '../../nodes/display/details/sent';
+import {
+  hasFailed,
+  periodOf,
+  PRESENT_SEC,
+  sentOf,
+  unservedRequest,
+  type Sent,
+} from '../../nodes/display/details/sent';
 import type { Slot } from '../../nodes/display/details/slots';
 import type { Widget } from '../../nodes/display/details/widgets';
+import { hasMetric } from '../metrics/metrics-of';
+import { ERROR_REASONS } from '../metrics/signals';
 import type { Session } from '../session';
 import type { Draft } from './present';
 
 const IDLE = 'Nothing new';
 
-const PHONES: Readonly<Record<'waits' | 'fails' | 'idle', Pick<Screen, 'items' | 'verdict' | 'isServed'>>> = {
+const PHONES: Readonly<
+  Record<'waits' | 'fails' | 'served' | 'idle', Pick<Screen, 'items' | 'verdict' | 'isServed'>>
+> = {
   waits: {
     items: [{ form: 'hole', text: 'No response yet', state: 'waits' }],
     verdict: { text: 'Still waits.', stress: 'warns' },
@@ -20,6 +31,7 @@ const PHONES: Readonly<Record<'waits' | 'fails' | 'idle', Pick<Screen, 'items' |
     verdict: { text: 'Gets an error.', stress: 'hurts' },
     isServed: false,
   },
+  served: { items: [{ form: 'row', text: 'Got a response' }], verdict: undefined, isServed: true },
   idle: { items: [{ form: 'row', text: IDLE }], verdict: undefined, isServed: undefined },
 };
 
@@ -41,20 +53,41 @@ function presentOf({ nowUs, secondUs, troubleUs, recent }: Watched): Partial<Wat
   };
 }
 
+/** The clients among the nodes of a card. */
+function ownClients({ sim }: Session, { seen }: Draft): string[] {
+  return seen.members.filter(({ index }) => sim.kindOf(sim.world.nodes[index]).isSource).map(({ id }) => id);
+}
+
+/** A failed attempt is no failed request, unless its client has counted one since. */
+function isRetried({ model }: Session, { seen }: Draft, { message, endedUs = 0 }: Sent): boolean {
+  const counters = ERROR_REASONS.map((end) => `${message.from}.requests.${end}`);
+  return counters.every(
+    (name) => !hasMetric(model, name) || seen.count(name, seen.nowUs - endedUs + 1) === 0,
+  );
+}
+
+/** Puts a request on the card's phone, in words that hold for all kinds. */
+function withRequest(session: Session, draft: Draft, sent: Sent): Draft {
+  const { detail } = draft;
+  const isWaiting = !sent.outcome || (hasFailed(sent) && isRetried(session, draft, sent));
+  const phone = PHONES[isWaiting ? 'waits' : hasFailed(sent) ? 'fails' : 'served'];
+  const period = isWaiting ? { fromUs: sent.message.sentAtUs } : periodOf(sent);
+  const widgets = detail.widgets.map((widget) => (widget.is === 'screen' ? { ...widget, ...phone } : widget));
+  const follows = `request ${sent.message.request}`;
+  return { ...draft, detail: { ...detail, widgets, follows, period }, arrows: [] };
+}
+
 /** While nothing succeeds, a phone shows a request that waits or fails. A card of clients asks only about its own. */
-function withUnserved({ sim }: Session, draft: Draft): Draft | undefined {
+function withUnserved(session: Session, draft: Draft): Draft | undefined {
+  const { sim } = session;
   const { seen, detail } = draft;
   const phone = detail.widgets.find((widget) => widget.is === 'screen');
   const isGoodNews = phone?.verdict?.stress === 'calm' && detail.period?.untilUs !== undefined;
   if (!phone || !(isOver(draft) || isGoodNews)) return undefined;
   const clients = sim.world.nodes.filter((node) => sim.kindOf(node).isSource).map(({ id }) => id);
-  const own = clients.filter((id) => seen.members.some((member) => member.id === id));
+  const own = ownClients(session, draft);
   const sent = unservedRequest({ ...seen, followed: undefined }, own.length > 0 ? own : clients);
-  if (!sent) return undefined;
-  const shown = { ...phone, ...PHONES[hasFailed(sent) ? 'fails' : 'waits'] };
-  const widgets = detail.widgets.map((widget) => (widget === phone ? shown : widget));
-  const follows = `request ${sent.message.request}`;
-  return { ...draft, detail: { ...detail, widgets, follows, period: periodOf(sent) }, arrows: [] };
+  return sent && withRequest(session, draft, sent);
 }
 
 /** Keeps the mechanism, and what the node stores. */
@@ -62,7 +95,7 @@ function emptied(widget: Widget): Widget {
   if (widget.is === 'screen') return { ...widget, ...PHONES.idle };
   if (widget.is === 'gates') return { ...widget, lanes: [], quote: undefined };
   if (widget.is === 'attempts' && widget.form === 'parts')
-    return { ...widget, rows: [], missing: widget.missing ?? IDLE };
+    return { ...widget, rows: [], missing: widget.missing ?? widget.idle ?? IDLE };
   if (widget.is === 'slots' && widget.lists)
     return { ...widget, lists: [{ title: IDLE, items: [] }], caption: undefined };
   if (widget.is === 'slots') {
@@ -76,13 +109,21 @@ function emptied(widget: Widget): Widget {
   return { ...widget, are: 'kept', steps, verdict: { words: [IDLE], stress: 'calm' } };
 }
 
-function withoutExample(draft: Draft): Draft {
+/** The phone of clients is idle only when they are: otherwise it shows how their last request has ended. */
+function withoutExample(session: Session, draft: Draft): Draft {
   const widgets = draft.detail.widgets.map(emptied);
-  return {
+  const empty: Draft = {
     ...draft,
     detail: { ...draft.detail, widgets, follows: undefined, period: undefined },
     arrows: [],
   };
+  const clients = widgets.some(({ is }) => is === 'screen') ? ownClients(session, draft) : [];
+  const last = sentOf(draft.seen).findLast(
+    ({ message: { role, from }, outcome = 'cancelled' }) =>
+      role === 'request' && clients.includes(from) && outcome !== 'cancelled',
+  );
+  const shown = last && withRequest(session, empty, last);
+  return shown && !isOver(shown) ? shown : empty;
 }
 
 /** @param redraw draws a card again, from another context */
@@ -98,7 +139,7 @@ export function withPresentExamples(
     if (!isOver(draft)) return draft;
     present ??= presentOf(draft.seen);
     const fresh = redraw(draft.id, { ...draft.seen, ...present }) ?? draft;
-    if (isOver(fresh) || fresh.detail.widgets.length === 0) return withoutExample(draft);
-    return fresh.detail.period ? fresh : withoutExample(fresh);
+    if (isOver(fresh) || fresh.detail.widgets.length === 0) return withoutExample(session, draft);
+    return fresh.detail.period ? fresh : withoutExample(session, fresh);
   });
 }

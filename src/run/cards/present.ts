@@ -38,11 +38,13 @@ function showsTrouble({ verdict, status, items }: Screen): boolean {
   );
 }
 
-/** A client that is down has no user who could wait or get an error. */
+/** A client that is down has no user who could wait or get an error. Only a story keeps its last success. */
 function withoutGoneUser(session: Session, draft: Draft): Draft {
   const members = presentNodesNamed(session, draft.id);
   if (!deathOfAll(members) || !session.sim.kindOf(members[0]).isSource) return draft;
-  const widgets = draft.detail.widgets.filter((one) => one.is !== 'screen' || !showsTrouble(one));
+  const widgets = draft.detail.widgets.filter(
+    (one) => one.is !== 'screen' || !(draft.seen.isFreePlay || showsTrouble(one)),
+  );
   if (widgets.length === draft.detail.widgets.length) return draft;
   return {
     ...draft,

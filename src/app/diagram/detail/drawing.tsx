@@ -1,7 +1,6 @@
 /** Renders marks, the drawing primitives of widgets, as SVG elements. */
 import type { PathSegment, Mark, Shape } from '../../../drawing/widgets/marks';
 import { USUAL_SIZE } from '../../../drawing/text/text-width';
-import styles from './detail.module.css';
 
 const fixed = (value: number): string => String(Math.round(value * 10) / 10);
 const colour = (ink?: string): string => (ink === undefined ? 'none' : `var(--${ink})`);
@@ -12,19 +11,13 @@ function pathOf({ legs, isClosed }: Shape): string {
   return legs.map(commandOf).join('') + (isClosed ? 'Z' : '');
 }
 
-/** Groups keep their keys, so that CSS can animate them to new positions. */
 export function Drawing({ marks }: { marks: readonly Mark[] }) {
   let nextKey = 0;
   return marks.map((mark) => {
     if (mark.is === 'group') {
       const transform = `translate(${fixed(mark.x)}px, ${fixed(mark.y)}px) rotate(${fixed(mark.turn ?? 0)}deg)`;
       return (
-        <g
-          key={`g ${mark.key}`}
-          className={styles.animated}
-          style={{ transform }}
-          data-request={mark.request}
-        >
+        <g key={`g ${mark.key}`} style={{ transform }} data-request={mark.request}>
           <Drawing marks={mark.marks} />
         </g>
       );

@@ -1,6 +1,6 @@
 /** Renders the detail view of expanded node cards, and the sampled messages on their links. */
 import { ViewportPortal } from '@xyflow/react';
-import { memo, useEffect, useLayoutEffect, type CSSProperties, type MouseEvent } from 'react';
+import { memo, useEffect, useLayoutEffect, type MouseEvent } from 'react';
 import type { Glyph, DetailsRequest, DetailsView } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
@@ -25,7 +25,6 @@ import { Description } from './description';
 import { Drawing } from './drawing';
 import { requestAt } from './hit';
 import { ArrowTargets, NodeTargets } from './targets';
-import { glideMs } from './glide';
 import { PaintedMarks } from './painted';
 import { useDetailsFeed, useDetails } from './feed';
 import { setWireTexts } from './wire-texts';
@@ -115,7 +114,6 @@ export function Wires({ cards, scene, diagram }: WiresProps) {
   const nodes = useLab(({ opened }) => opened?.nodes);
   // At high speed the links show their rates here instead.
   const isFlow = useIsFlow();
-  const isRunning = useLab(({ life }) => life === 'running');
   const hasNextMessage = useLab(({ step }) => Boolean(step?.next?.letter));
   const tracedArrows = isFlow || hasNextMessage ? [] : arrows;
   const replaced = JSON.stringify(replacedLinks(tracedArrows, diagram.cards, nodes ?? [], links ?? []));
@@ -136,7 +134,6 @@ export function Wires({ cards, scene, diagram }: WiresProps) {
         className={classes(styles.drawing, styles.wires)}
         width={diagram.width}
         height={diagram.height}
-        style={isRunning ? ({ '--glide': `${glideMs()}ms` } as CSSProperties) : undefined}
         aria-hidden="true"
       >
         <Drawing marks={marks} />

@@ -7,7 +7,7 @@ import type { Size } from '../../../drawing/geometry';
 import type { Mark } from '../../../drawing/widgets/marks';
 import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
 import { glideMs } from './glide';
-import { interpolateMarks } from './interpolate';
+import { glideStart, interpolateMarks } from './interpolate';
 import styles from './detail.module.css';
 
 let tokenCache = { theme: '', values: new Map<string, string>() };
@@ -34,8 +34,9 @@ export function PaintedMarks({ marks, width, height }: Size & { marks: readonly 
     if (element.width !== size.width || element.height !== size.height) Object.assign(element, size);
     pen.setTransform(size.width / width, 0, 0, size.height / height, 0, 0);
     pen.lineJoin = 'round';
-    const [before, sinceMs] = [paintedMarks.current, performance.now()];
+    const sinceMs = performance.now();
     const durationMs = glideMs();
+    const before = durationMs > 0 ? glideStart(paintedMarks.current, marks) : marks;
     let animationFrameId = 0;
     const paint = (): void => {
       paintedMarks.current = interpolateMarks(

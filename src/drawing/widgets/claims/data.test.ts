@@ -36,7 +36,6 @@ describe('in free play', { timeout: 60_000 }, () => {
     const app = await cardAt('cache-patterns', '6s kill clients', 16, card, {
       'app.strategy': 'writeAround',
     });
-    expect(app).toMatchObject({ widgets: [{ slots: [{ value: '10 s ago' }, {}] }] });
     expect(JSON.stringify(app)).toContain('its client went down');
   });
 

@@ -83,7 +83,9 @@ function admissionMarks(
   { x, y, width, height }: Box,
 ): Mark[] {
   const middle = y + height / 2;
-  const length = Math.max(2, height / 2 - GATE.half);
+  const length = height / 2 - GATE.half;
+  // Stubs of a wall would be cryptic.
+  if (length < GATE.half / 2) return [];
   const posts = [y, y + height - length].map((top) =>
     box({ x: x + 6, y: top, width: 5, height: length }, 2, { fill: 'ink3' }),
   );

@@ -3,7 +3,7 @@
  * rejects it.
  */
 import type { Size } from '../../geometry';
-import type { WidgetRenderer, WidgetData } from '../renderers';
+import type { DrawContext, WidgetRenderer, WidgetData } from '../renderers';
 import {
   around,
   box,
@@ -196,7 +196,7 @@ function postMarks({ isOff }: Gates['gates'][number], laneYs: readonly number[],
   });
 }
 
-function drawLanes(data: Gates, { width, height }: Size): Mark[] {
+function drawLanes(data: Gates, { width, height }: Size, isFaulty: boolean): Mark[] {
   const { gates } = data;
   const senderWidths = data.lanes.map(({ who, carries = '' }) =>
     width < WIDE_FROM
@@ -220,7 +220,7 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
   const columns = { width, height, names, pitch: Math.min(pitch, ...gaps), xOf };
   const callLines = gates.flatMap((_, i) => {
     const calls = callsAt(i);
-    return calls
+    return calls && !isFaulty
       ? stroke([xOf(i), -6], [xOf(i), -CARD.head], calls.isFlood ? 'bad' : 'acc', calls.isFlood ? 9 : 2)
       : [];
   });
@@ -237,14 +237,14 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
   return [...callLines, ...titles, ...posts, ...rows];
 }
 
-function draw(data: Gates, { width, height }: Size): Mark[] {
+function draw(data: Gates, { width, height, isFaulty = false }: DrawContext<Gates>): Mark[] {
   const quote =
     data.quote && height >= QUOTE_HEIGHT + (data.table ? 110 : 140) ? quoteMarks(data.quote, width) : [];
   const y = quote.length > 0 ? QUOTE_HEIGHT : 0;
   const rest = { width, height: height - y };
   return [
     ...quote,
-    group('lanes', { x: 0, y }, data.table ? tableMarks(data.table, rest) : drawLanes(data, rest)),
+    group('lanes', { x: 0, y }, data.table ? tableMarks(data.table, rest) : drawLanes(data, rest, isFaulty)),
   ];
 }
 

@@ -98,8 +98,7 @@ function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number
     y = at.y + (spreadsAll ? (height - row) / (shown.length - 1) : row + GAP);
     return entry ? [...marks, group(entry.at, at, entryMarks(entry, width, row))] : marks;
   });
-  // A new entry appears in its place at once. It lies beneath the one that glides away from there, or one would be missing.
-  return rows.reverse().flat();
+  return rows.flat();
 }
 
 /** Without room for a line of its own, the count of the other entries stands beside the most important one. */

@@ -103,7 +103,7 @@ function draw(screen: Screen, { signals, ...size }: DrawContext<Screen>): Mark[]
     ...screenMarks(screen, frame),
     ...fitText([screen.who], { x: size.width / 2, y: bottom - 9 }, size.width, { align: 'middle' }),
     ...(signals && !areOutdated(signals, screen)
-      ? signalsLine(signals, 'all here', size.width / 2, size.height - 8, size.width)
+      ? signalsLine(signals, 'all users', size.width / 2, size.height - 8, size.width)
       : []),
   ];
 }

@@ -28,7 +28,7 @@ export const facts: LabFacts = {
     rule: 'a trace from before the fault is not shown',
     targets: ['front'],
     check: ({ words }) => {
-      expect(words('collector')).toMatch(/Nothing new|It has no trace/);
+      expect(words('collector')).toMatch(/No new trace|It has no trace/);
     },
   },
 };

@@ -8,7 +8,7 @@ import { getsRequests } from '../../../patterns/health/index';
 import { clientFields } from '../../toolkit/client-fields';
 import type { Choice, Criterion, HashRing } from '../../display/details/choice';
 import type { Seen } from '../../display/details/contract';
-import { sentOf } from '../../display/details/sent';
+import { heldUs, PRESENT_SEC, sentOf } from '../../display/details/sent';
 import { knownLoad, type BalancerContext } from './fleet';
 import type { BalancerNodeState } from './state';
 import { strategyChangedAtUs } from './strategy-change';
@@ -26,15 +26,16 @@ const clientOf = (message: Message): number => clientFields(message).client ?? 0
 
 /** The recent requests that the present strategy has assigned, oldest first. */
 function picksOf(seen: Balancer): Message[] {
-  const sinceUs = strategyChangedAtUs(seen.world, seen.node.id);
+  const oldestUs = seen.isFreePlay ? seen.nowUs - PRESENT_SEC * seen.secondUs : -Infinity;
+  const sinceUs = Math.max(oldestUs, strategyChangedAtUs(seen.world, seen.node.id));
   return sentOf(seen)
     .map(({ message }) => message)
     .filter(({ from, role, sentAtUs }) => from === seen.node.id && role === 'request' && sentAtUs > sinceUs);
 }
 
-/** Consecutive picks. The sample is renewed only every two seconds, so that it can be read. */
+/** Consecutive picks. The sample is renewed only now and then, so that it can be read. */
 function sampleOf(seen: Balancer, count: number): Message[] {
-  const [picks, untilUs] = [picksOf(seen), seen.nowUs - (seen.nowUs % (2 * seen.secondUs))];
+  const [picks, untilUs] = [picksOf(seen), seen.nowUs - (seen.nowUs % heldUs(seen, 2))];
   const end = Math.max(count, picks.findLastIndex(({ sentAtUs }) => sentAtUs <= untilUs) + 1);
   return picks.slice(end - count, end);
 }

@@ -5,7 +5,7 @@ import type { Arrow } from '../../display/details/arrows';
 import type { Lent, Watched } from '../../display/details/contract';
 import { NO_NUMBER } from '../../display/details/notes';
 import { hasFailed, keyOf, periodOf, sentOf } from '../../display/details/sent';
-import { ago, keyWord, type Slot } from '../../display/details/slots';
+import { keyWord, type Slot } from '../../display/details/slots';
 import { lasting } from '../../wording/phrases';
 import { CACHE } from '../kinds';
 import { isStale } from '../reader';
@@ -61,9 +61,8 @@ function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot
       : { state: 'stale', note: [request.outcome === 'timeout' ? 'timed out' : 'failed'] };
   return {
     id: type,
-    title: `${name}, ${lasting(untilUs - fromUs)}`,
-    short: name,
-    value: ago(seen.nowUs - untilUs),
+    title: name,
+    value: lasting(untilUs - fromUs),
     ...(hasFailed(request) ? failure : outcome),
   };
 }
@@ -83,7 +82,6 @@ export function paths(watched: Watched): Lent {
   ].filter(({ state }) => !isAsked || state !== 'absent');
   const current = (example: Example, arrows: Arrow[]): Arrow[] =>
     predatesRestart(seen, example) ? [] : arrows;
-  // Each of the two examples has its own age. The card's is that of the newer one, once both are old.
   const period = spanOf([read, write].flatMap((one) => one?.request ?? []));
   return {
     ...((period?.untilUs ?? Infinity) < seen.window.fromUs && { period }),

@@ -12,7 +12,7 @@ import {
   tripOf,
   type Sent,
 } from '../../display/details/sent';
-import { ago, keyWord } from '../../display/details/slots';
+import { keyWord } from '../../display/details/slots';
 import { counted } from '../../wording/phrases';
 import { STALE_PERIODS, type StalePeriods } from '../cache/state';
 import { CACHE } from '../kinds';
@@ -68,9 +68,9 @@ function loadArrows(seen: Watched, read: Sent, trip: readonly Sent[]): Arrow[] {
   const load =
     own ?? (lockedUs && sentOf(seen).findLast((one) => isLoad(one) && one.message.sentAtUs <= lockedUs));
   if (!load) return [];
-  const [{ from, to, sentAtUs }, name, { reply }] = [load.message, keyWord(seen, keyOf(load)), load];
+  const [{ from, to }, name, { reply }] = [load.message, keyWord(seen, keyOf(load)), load];
   const asked: Arrow = { from, to, text: `load ${name}|load`, look: 'asks', fate: load.fate };
-  if (load.fate === 'lost') return [{ ...asked, note: `lost ${ago(seen.nowUs - sentAtUs)}|lost` }];
+  if (load.fate === 'lost') return [{ ...asked, note: 'lost' }];
   if (reply?.message.status === 'rejected')
     return [{ ...asked, look: 'wrong', fate: 'turned-back', note: 'the queue is full|rejected' }];
   if (!reply) return [own ? asked : { ...asked, note: 'by the lock holder|one for all' }];

@@ -86,7 +86,7 @@ function itemOf(seen: Watched, write: Write): ScreenItem {
     stuck: { small: `saving for ${lasting(tookUs)} …`, state: 'waits' },
     open: { small: 'saving …' },
     failed: isStored ? { small: `in ${database}, not acked` } : { small: 'not acked: retry', state: 'waits' },
-    cached: { small: '“saved”, only in the cache' },
+    cached: { small: 'only in the cache' },
     saved: { small: `saved after ${lasting(tookUs)}`, state: isSlow(seen, write) ? 'waits' : 'good' },
   };
   return { id: key, form: 'row', text: keyWord(seen, key), end: price, ...words[end] };

@@ -3,7 +3,7 @@ import { clientFields } from '../../toolkit/client-fields';
 import type { Arrow } from '../../display/details/arrows';
 import type { Watched } from '../../display/details/contract';
 import { keyOf, type Sent } from '../../display/details/sent';
-import { ago, keyWord, valueWord } from '../../display/details/slots';
+import { keyWord, valueWord } from '../../display/details/slots';
 import { bodyOf } from '../reader';
 import type { Example } from './examples';
 
@@ -37,12 +37,6 @@ function numbered(arrows: readonly Arrow[]): Arrow[] {
     .map((arrow, i) => ({ ...arrow, order: i + 1 }));
 }
 
-function refreshNote({ nowUs }: Watched, { reply }: Sent): string {
-  if (reply?.arrivedUs === undefined) return 'in the background: no reader waits|in the background';
-  const ended = `ended ${ago(nowUs - reply.arrivedUs)}`;
-  return `in the background, ${ended}|${ended}`;
-}
-
 export function readPath(seen: Watched, { calls, refresh }: Example, isStale: boolean): Arrow[] {
   const arrows = calls.flatMap((call) => [
     callArrow(seen, call, READ_VERBS[call.message.type] ?? 'get', 'asks'),
@@ -51,7 +45,7 @@ export function readPath(seen: Watched, { calls, refresh }: Example, isStale: bo
   if (refresh)
     arrows.push({
       ...callArrow(seen, refresh, 'reload', 'repeat'),
-      note: refreshNote(seen, refresh),
+      note: 'in the background: no reader waits|in the background',
     });
   return numbered(arrows);
 }

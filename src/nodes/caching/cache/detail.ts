@@ -7,7 +7,7 @@ import { clientFields } from '../../toolkit/client-fields';
 import { defineDetail, type KindDetail, type Seen, type Watched } from '../../display/details/contract';
 import type { CardDetail } from '../../display/details/widgets';
 import { NO_NUMBER } from '../../display/details/notes';
-import { ago, firstKeys, keyWord, rowOf, scanNumber, valueWord } from '../../display/details/slots';
+import { firstKeys, keyWord, rowOf, scanNumber, valueWord } from '../../display/details/slots';
 import type { Slot, Slots } from '../../display/details/slots';
 import { counted, lasting } from '../../wording/phrases';
 import { copySlot, databaseOf, KEYS_SHOWN, LONG_LIFE_US, MOST_KEYS, slowWrites, usersOf } from '../copies';
@@ -49,11 +49,11 @@ function head({ params }: Cache): Pick<CardDetail, 'setting' | 'said'> {
 
 /** A key without a copy. It is missed while somebody loads it. */
 function emptySlot(seen: Cache, key: number): Slot {
-  const { state, nowUs } = seen;
+  const { state } = seen;
   const isWanted =
     state.cache.leases.has(key) || usersOf(seen).some((user) => stateOf(user, APPLICATION)?.loads.has(key));
   const expiredUs = peek(state.cache, key)?.expiresAtUs ?? state.expiredAtUs.get(key);
-  const note = expiredUs === undefined ? ['not cached'] : [`expired ${ago(nowUs - expiredUs)}`, 'expired'];
+  const note = [expiredUs === undefined ? 'not cached' : 'expired'];
   return { id: key, title: keyWord(seen, key), state: isWanted ? 'missed' : 'absent', note };
 }
 

@@ -1,5 +1,5 @@
 /** The widget *slots*: named things in their places, such as the keys of a cache. */
-import { diskOf, US_PER_S, type SeenNode } from '../../../kernel/index';
+import { diskOf, type SeenNode } from '../../../kernel/index';
 import { clientFields } from '../../toolkit/client-fields';
 import { DATABASE, TRAFFIC_SOURCE } from '../../toolkit/kinds';
 import type { Watched } from './contract';
@@ -126,12 +126,6 @@ export function keyWord(seen: Watched, key: number): string {
 /** Keys that were never written have the value 0, and yet each gets another name. */
 export function valueWord({ names: { values } }: Watched, key: number, value: number): string {
   return values ? values[(value + key) % values.length] : String(value);
-}
-
-/** `0.4 s ago`. */
-export function ago(us: number): string {
-  const seconds = us / US_PER_S;
-  return seconds < 0.05 ? 'just now' : `${seconds.toFixed(seconds < 9.95 ? 1 : 0)} s ago`;
 }
 
 /** The keys of the last requests to the nodes of a card. */

@@ -65,6 +65,8 @@ export type Parts = {
   limitUs?: number;
   /** It stands in place of the rows: why there is nothing to show. */
   missing?: string;
+  /** What free play says in place of rows that are over. */
+  idle?: string;
   /** The oldest first. Where room is short, the first ones are left out. */
   rows: readonly {
     request: number;

@@ -3,7 +3,14 @@ import { defineDetail, type Watched } from '../../display/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../display/details/log';
 import { hasFaultyLink, isWell } from '../../display/details/notes';
 import { grouped } from '../../wording/phrases';
-import { accountSeen, balanceOf, ACCOUNT_COLUMNS, stretchesOf, type SeenAccount } from '../account-seen';
+import {
+  accountPeriod,
+  accountSeen,
+  balanceOf,
+  ACCOUNT_COLUMNS,
+  stretchesOf,
+  type SeenAccount,
+} from '../account-seen';
 import { AGGREGATE_SERVICE, EVENT_STORE, READ_MODEL } from '../kinds';
 import { amountOf, followedChange, paymentsSeen, PAYMENTS } from '../own-change';
 import { appends } from './detail-appends';
@@ -78,5 +85,6 @@ export const detail = defineDetail({
   kind: EVENT_STORE,
   head,
   lasting: { events, account },
+  period: (context) => (hasModels(context) ? undefined : accountPeriod(accountSeen(context))),
   lends: { appends },
 });

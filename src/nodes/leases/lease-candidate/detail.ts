@@ -51,12 +51,13 @@ function vacancyOf({ nowUs, secondUs, count }: Candidate, rows: readonly Lease[]
   const fromUs = Math.max(...ends);
   const untilUs = Math.min(nowUs, ...spans.map((one) => one.fromUs).filter((us) => us > fromUs));
   const ms = count('leaderlessMs', nowUs - fromUs + secondUs);
-  // The narration and the chart count milliseconds. Only a narrow band has to round to seconds.
+  // The narration and the chart count milliseconds. A narrow band rounds to seconds, and keeps its meaning longest.
   const time = `${grouped(Math.round(ms))} ms`;
+  const rounded = lasting(ms * US_PER_MS);
   return {
     fromUs,
     untilUs,
-    says: [`${time} without a leader`, `${time}: no leader`, time, lasting(ms * US_PER_MS)],
+    says: [`${time} without a leader`, `${time}: no leader`, `no leader: ${rounded}`, 'no leader', rounded],
   };
 }
 

@@ -4,7 +4,7 @@
  */
 import { diskOf, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../display/details/arrows';
-import { defineDetail, type Lent, type Watched } from '../../display/details/contract';
+import { defineDetail, type Lent, type Period, type Watched } from '../../display/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../display/details/log';
 import type { Screen, ScreenItem } from '../../display/details/screen';
 import { hasFailed, periodOf, sentOf, unservedRequest } from '../../display/details/sent';
@@ -212,9 +212,14 @@ function arrows(seen: Watched): Arrow[] {
   return all;
 }
 
+function period(context: Watched): Period | undefined {
+  const { followed } = ordersSeen(context);
+  return followed && orderPeriod(followed);
+}
+
 const lent =
   (...rows: Row[]) =>
-  (seen: Watched): Lent => ({ said: NO_NUMBER, widgets: [logOf(seen, rows)] });
+  (seen: Watched): Lent => ({ said: NO_NUMBER, widgets: [logOf(seen, rows)], period: period(seen) });
 
 // A name that ends with `Repeats` follows the events that were sent again.
 export const detail = defineDetail({
@@ -237,8 +242,5 @@ export const detail = defineDetail({
     const { followed } = ordersSeen(seen);
     return followed && `order ${followed.key}`;
   },
-  period: (seen) => {
-    const { followed } = ordersSeen(seen);
-    return followed && orderPeriod(followed);
-  },
+  period,
 });

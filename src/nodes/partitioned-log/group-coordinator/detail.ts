@@ -12,7 +12,7 @@ import {
 } from '../partition-seen';
 import { lagOf } from './state';
 
-/** The coordinator learns the ends of the logs later than the rows show them, so its count can be lower. */
+/** The coordinator learns the ends of the logs with a delay. */
 const LAG = 'last known lag';
 
 function committedRow(one: SeenPartition): LogRow[] {
@@ -42,7 +42,7 @@ function committedRow(one: SeenPartition): LogRow[] {
 export const detail = defineDetail({
   kind: GROUP_COORDINATOR,
   head: (seen) => {
-    const moment = momentOf(seen, partitionSeen(seen));
+    const moment = momentOf(partitionSeen(seen));
     const lag = lagOf(seen.state, seen.nowUs);
     return {
       setting: moment ? `the committed offset ${moment}` : 'group coordinator: stores the offsets',

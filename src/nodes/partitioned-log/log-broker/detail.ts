@@ -1,8 +1,9 @@
 /** The detail view of brokers: some records of the partition that is followed. */
-import { diskOf } from '../../../kernel/index';
+import { diskOf, stateOf } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../display/details/contract';
 import { NO_NUMBER, type LogEntry, type LogRows } from '../../display/details/log';
-import { LOG_BROKER } from '../kinds';
+import { lagOf } from '../group-coordinator/state';
+import { GROUP_COORDINATOR, LOG_BROKER } from '../kinds';
 import { entriesOf, logOf, momentOf, partitionSeen, type SeenPartition } from '../partition-seen';
 
 /** Whether a record waits for a reader that is far behind. After a crash, the next reader starts at the commit. */
@@ -20,6 +21,12 @@ function tailOf({ offsets, isLagging }: SeenPartition, end: number): LogEntry[] 
   return Array.from({ length }, (_, i) => ({ at: first + i, state: isLagging ? 'waits' : 'settled' }));
 }
 
+/** The lag counts up to the end that the coordinator has last heard of. The tail stops there too, so the two agree. */
+function reportedEnd({ world, nowUs }: Watched, partition: number): number {
+  const state = world.nodes.flatMap((node) => stateOf(node, GROUP_COORDINATOR) ?? []).at(0);
+  return state && !Number.isNaN(lagOf(state, nowUs)) ? (state.ends.at(partition) ?? Infinity) : Infinity;
+}
+
 function records(seen: Watched): LogRows | null {
   const followed = partitionSeen(seen);
   if (!followed) return null;
@@ -35,7 +42,7 @@ function records(seen: Watched): LogRows | null {
           (at) =>
             at < end && { state: isQueued(one, at) ? 'waits' : 'settled', isFollowed: at === one.followed },
         ),
-        ...tailOf(one, end),
+        ...tailOf(one, Math.min(end, reportedEnd(seen, one.partition))),
       ],
       empty: 'has none of these records|none of these',
     },
@@ -44,7 +51,7 @@ function records(seen: Watched): LogRows | null {
 
 function head(seen: Watched) {
   const one = partitionSeen(seen);
-  const part = momentOf(seen, one) ?? 'oldest record first';
+  const part = momentOf(one) ?? 'oldest record first';
   return one ? { setting: `one of ${one.partitions} partitions, ${part}`, said: NO_NUMBER } : {};
 }
 

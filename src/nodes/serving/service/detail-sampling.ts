@@ -54,7 +54,7 @@ export function samplingArrows({ node, params, shows, named, world }: Watched<Se
   if (params.sampleRatio === 1) return [{ ...ends, text: 'every trace|all', look: 'asks' }];
   const rest: Arrow = {
     ...ends,
-    text: `${100 - percent} % not traced|${100 - percent} %`,
+    text: `${100 - percent} % not traced|${100 - percent} % not|${100 - percent} %`,
     look: 'dim',
     fate: 'lost',
   };

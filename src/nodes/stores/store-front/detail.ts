@@ -107,7 +107,7 @@ function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] 
     return { words: ['No rollback: partial', 'Partial'], stress: 'hurts' };
   if (status !== 'completed')
     return {
-      words: isTransaction ? ['Atomic: both or neither', 'Atomic'] : ['It has failed'],
+      words: isTransaction ? ['Atomic: both or neither', 'Atomic'] : ['Transfer failed', 'Failed'],
       stress: 'calm',
     };
   const calls = `${isTransaction ? 2 * new Set(shardsOf(seen, transfer)).size : 2} calls`;

@@ -58,7 +58,8 @@ function rowOf(spans: readonly Span[], root: Span): Parts['rows'][number] {
       : lane,
   );
   const hasFailed = root.error !== '';
-  const notes = hasFailed && cause ? [`its trace blames ${cause}`] : ['this is its trace'];
+  const notes =
+    hasFailed && cause ? [`its trace blames ${cause}`] : ['the trace of one request', 'one trace'];
   return { request: root.request, fromUs: root.fromUs, untilUs: root.toUs, hasFailed, lanes: marked, notes };
 }
 
@@ -88,7 +89,12 @@ function trace(seen: Collector): Parts {
   if (row === null) return { ...form, missing: 'This request failed. It has no trace that could tell why.' };
   if (!row) return form;
   const [stepUs, tookUs] = [100 * US_PER_MS, (row.untilUs ?? row.fromUs) - row.fromUs];
-  return { ...form, spanUs: Math.max(1, Math.ceil(tookUs / stepUs)) * stepUs, rows: [row] };
+  return {
+    ...form,
+    spanUs: Math.max(1, Math.ceil(tookUs / stepUs)) * stepUs,
+    rows: [row],
+    idle: 'No new trace',
+  };
 }
 
 /** What it has stored so far: the errors while there are some, and else all traces. */

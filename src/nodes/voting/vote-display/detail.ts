@@ -3,13 +3,14 @@ import { diskOf, stateOf } from '../../../kernel/index';
 import { OPTIONS } from '../../../patterns/tally/index';
 import { defineDetail, type Seen } from '../../display/details/contract';
 import type { Screen, ScreenItem } from '../../display/details/screen';
+import { PRESENT_SEC } from '../../display/details/sent';
 import { grouped } from '../../wording/phrases';
 import { TALLY_STORE, VOTE_DISPLAY, VOTE_INTAKE, VOTE_TALLY } from '../kinds';
 import { talliesOf } from '../observing';
 import type { DisplayState } from './state';
 import { shownVotes, statusOf } from './status';
 
-function verdictOf({ state, world }: Seen<DisplayState>): Screen['verdict'] {
+function verdictOf({ state, world, count, secondUs }: Seen<DisplayState>): Screen['verdict'] {
   const { text, tone } = statusOf(state);
   if (tone === 'good') return { text: 'Final result.', stress: 'calm' };
   // The phone has room only for the reason, which is the last part of the status.
@@ -20,9 +21,11 @@ function verdictOf({ state, world }: Seen<DisplayState>): Screen['verdict'] {
     .reduce((a, b) => a + b, 0);
   // What one tally counts in a second is always under way.
   const usual = Number(world.nodes.find(({ kind }) => kind === VOTE_TALLY)?.params.votesPerSec ?? 0);
-  return waiting > usual
-    ? { text: `${grouped(waiting)} votes behind.`, stress: 'hurts' }
-    : { text: 'Updates live.', stress: 'calm' };
+  if (waiting > usual) return { text: `${grouped(waiting)} votes behind.`, stress: 'hurts' };
+  const isCounting = world.nodes.some(
+    ({ id, kind }) => kind === VOTE_TALLY && count(`${id}.counted`, PRESENT_SEC * secondUs) > 0,
+  );
+  return isCounting ? { text: 'Updates live.', stress: 'calm' } : { text: 'No new votes.', stress: 'warns' };
 }
 
 /** A tally knows only its own voters. Split by option, a voter who changes sides counts in two partitions. */

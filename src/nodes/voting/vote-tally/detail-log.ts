@@ -44,7 +44,11 @@ export function openedLog(seen: Watched): Lent {
       state: 'settled',
     }));
     const words = [`partition ${partition}: its newest votes`, `partition ${partition}`];
-    return { entries, empty: `partition ${partition}`, note: { from: 1, to: NEWEST, words } };
+    return {
+      entries,
+      empty: `partition ${partition}: no new vote|partition ${partition}`,
+      note: { from: 1, to: NEWEST, words },
+    };
   });
   const wordsFor = (partitions: readonly number[]): string => {
     const options = OPTIONS.filter((_, option) =>
