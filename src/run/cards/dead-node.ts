@@ -21,9 +21,10 @@ function partnersOf(
   const counts = new Map<string, number>();
   for (const link of sim.world.links) {
     if (link.carried === 0 || isOwn(link[end]) || !isOwn(link[end === 'to' ? 'from' : 'to'])) continue;
-    const { id, group } = model.nodes[link[end]];
+    const { id, group, kind } = model.nodes[link[end]];
     if (shown && !shown.includes(id) && !shown.includes(group)) continue;
-    const name = group === model.nodes[nodes[0].index].group ? 'its peers' : group;
+    const own = model.nodes[nodes[0].index];
+    const name = group !== own.group ? group : kind === own.kind ? 'its peers' : id;
     counts.set(name, (counts.get(name) ?? 0) + link.carried);
   }
   return [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => name);

@@ -48,11 +48,8 @@ export function queueLabelMarks(queue: Queue, { x, y, width }: Box, lines: numbe
 }
 
 /** @param exitX the x at which the queue's band ends, next to the workers */
-export function queueMarks(
-  { length, limit, oldest, newest, longest = '' }: Queue,
-  room: Box,
-  exitX: number,
-): Mark[] {
+export function queueMarks(queue: Queue, room: Box, exitX: number): Mark[] {
+  const { length, limit, oldest, newest, longest = '' } = queue;
   const isRow = room.height < 56;
   const hasWords = longest !== '' || oldest.some((item) => item.text.length > 2);
   const largeSize = room.height >= 280 ? 32 : room.height >= 150 ? 28 : 22;
@@ -86,6 +83,8 @@ export function queueMarks(
     Math.abs(x - middle.x) < (badge.width + widest) / 2 &&
     Math.abs(y - middle.y) < (badge.height + size) / 2;
   const uncovered = all.filter((place) => !isCovered(place));
+  // A badge alone would only repeat the length.
+  if (uncovered.length === 0 && length > capacity) return heapMarks(queue, room, false);
   const headCount = length > capacity ? Math.ceil(uncovered.length / 2) : length;
   const shown = [
     ...oldest.slice(0, headCount),

@@ -5,6 +5,7 @@ import { CELEBRITY } from '../../../patterns/feed/follows';
 import { defineDetail, type Seen } from '../../display/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../display/details/log';
 import { entriesOf } from '../../display/details/own-entries';
+import { PRESENT_SEC } from '../../display/details/sent';
 import { grouped } from '../../wording/phrases';
 import { FEED_WRITER } from '../kinds';
 import type { FeedWriterState } from './state';
@@ -37,9 +38,12 @@ function entryOf({ spread, written }: FanOutJob, at: number, isStuck: boolean): 
 }
 
 /** The last posts that it has taken and no longer has to write. */
-function doneBy({ node, recent, state }: Writer): LogEntry[] {
-  const taken = entriesOf(node, recent).flatMap(({ kind, subject }) =>
-    kind === 'deliver' ? (((subject as Message).body as { spreads?: Spread[] } | null)?.spreads ?? []) : [],
+function doneBy({ node, recent, state, nowUs, secondUs, isFreePlay }: Writer): LogEntry[] {
+  const oldestUs = isFreePlay ? nowUs - PRESENT_SEC * secondUs : -Infinity;
+  const taken = entriesOf(node, recent).flatMap(({ kind, subject, atUs }) =>
+    kind === 'deliver' && atUs > oldestUs
+      ? (((subject as Message).body as { spreads?: Spread[] } | null)?.spreads ?? [])
+      : [],
   );
   const done = taken.filter(
     ({ id, author }) => author !== CELEBRITY && state.durable.backlog.every(({ spread }) => spread.id !== id),
