@@ -77,16 +77,30 @@ function withRequest(session: Session, draft: Draft, sent: Sent): Draft {
   return { ...draft, detail: { ...detail, widgets, follows, period }, arrows: [] };
 }
 
-/** While nothing succeeds, a phone shows a request that waits or fails. A card of clients asks only about its own. */
-function withUnserved(session: Session, draft: Draft): Draft | undefined {
+/** A request that waits or fails, while none succeeds. A card of clients asks only about its own. */
+function unservedOf(session: Session, draft: Draft): Sent | undefined {
   const { sim } = session;
-  const { seen, detail } = draft;
+  const clients = sim.world.nodes.filter((node) => sim.kindOf(node).isSource).map(({ id }) => id);
+  const own = ownClients(session, draft);
+  return unservedRequest({ ...draft.seen, followed: undefined }, own.length > 0 ? own : clients);
+}
+
+/** Whether all requests in the card's rows have succeeded, although none does now. */
+function isOutdated(session: Session, draft: Draft): boolean {
+  const rows = draft.detail.widgets.flatMap((widget) =>
+    widget.is === 'attempts' && widget.form === 'parts' ? widget.rows : [],
+  );
+  const haveSucceeded = rows.length > 0 && rows.every((row) => row.untilUs !== undefined && !row.hasFailed);
+  return haveSucceeded && unservedOf(session, draft) !== undefined;
+}
+
+/** While nothing succeeds, a phone shows a request that waits or fails. */
+function withUnserved(session: Session, draft: Draft): Draft | undefined {
+  const { detail } = draft;
   const phone = detail.widgets.find((widget) => widget.is === 'screen');
   const isGoodNews = phone?.verdict?.stress === 'calm' && detail.period?.untilUs !== undefined;
   if (!phone || !(isOver(draft) || isGoodNews)) return undefined;
-  const clients = sim.world.nodes.filter((node) => sim.kindOf(node).isSource).map(({ id }) => id);
-  const own = ownClients(session, draft);
-  const sent = unservedRequest({ ...seen, followed: undefined }, own.length > 0 ? own : clients);
+  const sent = unservedOf(session, draft);
   return sent && withRequest(session, draft, sent);
 }
 
@@ -136,10 +150,10 @@ export function withPresentExamples(
   return drafts.map((draft) => {
     const unserved = withUnserved(session, draft);
     if (unserved && !isOver(unserved)) return unserved;
-    if (!isOver(draft)) return draft;
+    if (!isOver(draft)) return isOutdated(session, draft) ? withoutExample(session, draft) : draft;
     present ??= presentOf(draft.seen);
     const fresh = redraw(draft.id, { ...draft.seen, ...present }) ?? draft;
     if (isOver(fresh) || fresh.detail.widgets.length === 0) return withoutExample(session, draft);
-    return fresh.detail.period ? fresh : withoutExample(session, fresh);
+    return fresh.detail.period && !isOutdated(session, fresh) ? fresh : withoutExample(session, fresh);
   });
 }
