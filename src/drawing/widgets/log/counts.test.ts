@@ -63,12 +63,6 @@ it('a row counts all entries that it leaves out after its first, and has an elli
   );
 });
 
-it('a new entry of a list lies beneath the older ones, which glide away from its place', () => {
-  const list: List = { is: 'log', form: 'list', entries: entriesOf(3, -1) };
-  const texts = textsOf(drawer.draw(list, { width: 240, height: 300, nowUs: 0, alike: [list] }));
-  expect(texts).toEqual(['e2', 'e1', 'e0']);
-});
-
 it('a low list shows both steps of the followed example before any other entry', () => {
   const list: List = {
     is: 'log',

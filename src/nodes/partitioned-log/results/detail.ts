@@ -1,22 +1,44 @@
 /** The detail view of the results: the phone of the customer whose order is one record. */
 import { defineDetail, type Period, type Watched } from '../../display/details/contract';
 import type { Screen, ScreenItem } from '../../display/details/screen';
-import { sentOf } from '../../display/details/sent';
+import { heldUs, PRESENT_SEC, sentOf } from '../../display/details/sent';
 import { RESULTS } from '../kinds';
 import type { EffectBody } from '../messages';
-import { partitionSeen } from '../partition-seen';
+import { partitionSeen, type SeenPartition } from '../partition-seen';
+
+function lastEffectUs(context: Watched, partition: number): number | undefined {
+  return sentOf(context).findLast(
+    ({ message: { type, body }, fate }) =>
+      type === 'effect' && !fate && (body as EffectBody).partition === partition,
+  )?.arrivedUs;
+}
+
+/** In free play, the phone of a partition that stands still shows the first record that waits in it. */
+function waitingOffset(context: Watched, one: SeenPartition): number | undefined {
+  const idleUs = context.nowUs - (lastEffectUs(context, one.partition) ?? 0);
+  if (!context.isFreePlay || one.next || idleUs <= heldUs(context, PRESENT_SEC)) return undefined;
+  return one.offsets.find((at) => at >= Math.max(one.done, one.committed));
+}
 
 function screen(seen: Watched): Screen {
   const one = partitionSeen(seen);
   const empty = { is: 'screen', title: 'Your order', of: '', who: 'one customer' } as const;
   if (!one || one.followed < 0) return { ...empty, items: [] };
-  const { followed: at, reader, done, committed, next } = one;
+  const { followed, reader, done, committed, next } = one;
+  const waiting = waitingOffset(seen, one);
+  const at = waiting ?? followed;
   const order = {
     form: 'value',
     text: `Order ${at}`,
     end: `in partition ${one.partition}`,
     state: 'good',
   } as const;
+  if (waiting !== undefined)
+    return {
+      ...empty,
+      items: [order, { form: 'hole', text: 'Not processed yet', state: 'waits' }],
+      verdict: { text: 'Your order waits.', stress: 'warns' },
+    };
   const by = [
     ...(at < done ? [reader] : []),
     ...(next && at >= committed && at < next.done ? [next.reader] : []),
@@ -47,14 +69,12 @@ function follows(seen: Watched): string | undefined {
   return one && `an order of partition ${one.partition}`;
 }
 
-/** The change of readers, or else the partition's last effect. */
+/** The change of readers, or else the partition's last effect. A record that waits has no end. */
 function period(seen: Watched): Period | undefined {
-  const { next, partition } = partitionSeen(seen) ?? {};
-  const effect = sentOf(seen).findLast(
-    ({ message: { type, body }, fate }) =>
-      type === 'effect' && !fate && (body as EffectBody).partition === partition,
-  );
-  const atUs = next?.sinceUs ?? effect?.arrivedUs;
+  const one = partitionSeen(seen);
+  if (!one) return undefined;
+  const atUs = one.next?.sinceUs ?? lastEffectUs(seen, one.partition);
+  if (waitingOffset(seen, one) !== undefined) return { fromUs: atUs ?? 0 };
   return atUs === undefined ? undefined : { fromUs: atUs, untilUs: atUs };
 }
 
