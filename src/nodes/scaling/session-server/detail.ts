@@ -6,6 +6,7 @@ import type { CardDetail, Item, LabelledValue } from '../../display/details/widg
 import { NO_NUMBER, remark } from '../../display/details/notes';
 import { areConnected } from '../../display/details/reach';
 import { seatsOf, type Seats } from '../../display/details/seats';
+import { sentOf } from '../../display/details/sent';
 import type { Slot, Slots } from '../../display/details/slots';
 import { MOST_ITEMS, pileOf, type Vessel } from '../../display/details/vessel';
 import { lasting } from '../../wording/phrases';
@@ -17,17 +18,27 @@ type Server = Seen<SessionServerState, ServerContext['params']>;
 
 const nameOf = (client: number): string => `u${client}`;
 
-/** The users who had to log in again here, and those who had to elsewhere although their login is here. */
-function movedOf(seen: Server): { came: number[]; left: number[] } {
+/** The users who lately had to log in again here. */
+function newLoginsOf(seen: Server): number[] {
   const { node, state, nowUs, secondUs } = seen;
-  const lost = visitsOf(seen).filter(
-    ({ session, fromUs }) => session === 'lost' && fromUs > nowUs - LATELY_SEC * secondUs,
+  return visitsOf(seen)
+    .filter(({ session, server }) => session === 'lost' && server === node.id)
+    .filter(({ client, fromUs }) => state.sessions.has(client) && fromUs > nowUs - LATELY_SEC * secondUs)
+    .map(({ client }) => client);
+}
+
+/** The users whose session is here, although their latest request has reached another server of the same balancer. */
+function movedAwayOf(seen: Server): number[] {
+  const { node, state } = seen;
+  const callers = new Set(
+    sentOf(seen).flatMap(({ message }) => (message.to === node.id ? message.from : [])),
   );
-  const clientsOf = (isHere: boolean): number[] =>
-    lost
-      .filter(({ server, client }) => (server === node.id) === isHere && state.sessions.has(client))
-      .map(({ client }) => client);
-  return { came: clientsOf(true), left: clientsOf(false) };
+  const servers = new Set(seen.world.nodes.flatMap(({ id, kind }) => (kind === node.kind ? id : [])));
+  const latest = new Map<number | undefined, string>();
+  for (const { message, fate } of sentOf(seen))
+    if (!fate && message.type === 'read' && callers.has(message.from) && servers.has(message.to))
+      latest.set(clientFields(message).client, message.to);
+  return [...state.sessions].filter((client) => (latest.get(client) ?? node.id) !== node.id);
 }
 
 /** A queue that outnumbers the sessions takes their place. Logouts come first, unless the server rejects calls. */
@@ -36,7 +47,7 @@ function showsQueue(seen: Server): boolean {
   const waiting = waitingCount(state.station);
   if (waiting <= params.workers) return false;
   return (
-    (waiting > state.sessions.size && movedOf(seen).came.length === 0) ||
+    (waiting > state.sessions.size && newLoginsOf(seen).length === 0) ||
     count('requests.rejected', secondUs) > 0
   );
 }
@@ -81,14 +92,16 @@ function stateless(seen: Server): Slots | null {
 function logins(seen: Server): Vessel | Slots | null {
   if (!seen.params.inMemory) return stateless(seen);
   if (showsQueue(seen)) return queued(seen);
-  const { came, left } = movedOf(seen);
+  const came = newLoginsOf(seen);
+  const left = movedAwayOf(seen);
+  const followed = followedVisits(seen).at(-1);
   const ids = [...seen.state.sessions].slice(-MOST_ITEMS);
   const lookOf = (id: number): Item['look'] =>
     came.includes(id) ? 'wrong' : left.includes(id) ? 'repeat' : 'asks';
   return {
     ...pileOf('local sessions', seen.state.sessions.size, (i) => ({ id: ids[i], look: lookOf(ids[i]) })),
     isCounted: true,
-    ringed: came.length + left.length > 0 ? followedVisits(seen).at(0)?.client : undefined,
+    ringed: followed?.session === 'lost' ? followed.client : undefined,
   };
 }
 
@@ -132,12 +145,18 @@ function size({ node, params: { speed, workers, serviceTimeMs }, rate, shows }: 
 }
 
 function loginsLabel(seen: Server): LabelledValue {
-  const { came, left } = movedOf(seen);
+  const came = newLoginsOf(seen);
+  const left = movedAwayOf(seen);
   if (showsQueue(seen))
     return { value: waitingCount(seen.state.station), says: 'calls queued', stress: 'warns' };
   const says = `new logins in ${lasting(LATELY_SEC * seen.secondUs)}`;
   if (came.length > 0) return { value: came.length, says, stress: 'hurts' };
-  if (left.length > 0) return { value: left.length, says: 'left behind', stress: 'warns' };
+  if (left.length > 0)
+    return {
+      value: left.length,
+      says: left.length > 1 ? 'users moved away' : 'user moved away',
+      stress: 'warns',
+    };
   return { value: seen.state.sessions.size, says: 'local sessions' };
 }
 
