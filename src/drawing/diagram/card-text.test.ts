@@ -45,6 +45,10 @@ it('writes percentages without decimals, and small rates with one', () => {
   ]);
 });
 
+it('writes 0 % only for nothing', () => {
+  expect([0, 0.2, 0.6].map((value) => formatReading(value, '%'))).toEqual(['0', '<1', '1']);
+});
+
 it('tells of overdue requests when they are many', () => {
   expect([clients(7, 20), clients(1, 2), clients(40, 4), clients(7, 20, 400)].map(stuckRequestCount)).toEqual(
     [20, 0, 0, 0],

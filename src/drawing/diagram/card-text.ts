@@ -32,6 +32,8 @@ const numberWidth = (text: string): number => Math.max(nameWidth(text), nameWidt
 export function formatReading(value: number | string, unit: string): string {
   if (typeof value === 'string') return value;
   if (unit === '% hits') return formatRatio(value / 100).replace(/\s%$/, '');
+  // A node that serves requests is not 0 % busy.
+  if (unit === '%' && value > 0 && value < 0.5) return '<1';
   return formatGlance(Number(value.toFixed(unit.startsWith('%') ? 0 : 1)));
 }
 

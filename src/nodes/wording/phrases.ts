@@ -68,3 +68,8 @@ export function uncounted(count: number, one: string, many = `${one}s`): string 
 export function runningCount(count: number, one: string, many = `${one}s`): string {
   return abridged(`${grouped(count)} ${count === 1 ? one : many}`, uncounted(count, one, many));
 }
+
+/** A share from 0 to 1 in whole per cent. Only nothing is 0 %. */
+export function percent(share: number): string {
+  return share > 0 && share < 0.005 ? '<1 %' : `${Math.round(100 * share)} %`;
+}

@@ -23,9 +23,8 @@ export const facts: LabFacts = {
   cardsAfterFault: {
     rule: 'no query is drawn that needs the result of one that failed',
     targets: ['db'],
-    check: ({ cards, words }) => {
+    check: ({ cards }) => {
       expect(cards.api?.widgets).toMatchObject([{ slots: [{}, { state: 'absent' }, { state: 'absent' }] }]);
-      expect(words('db')).not.toContain('ms/query');
     },
   },
 };

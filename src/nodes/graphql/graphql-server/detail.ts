@@ -166,15 +166,10 @@ function line(seen: Watched): Lent {
   };
   const idle: List = { title: 'No query arrives', items: [] };
   return {
-    setting: 'the database',
+    setting: `the database: ${lasting(Number(node.params.serviceTimeMs) * US_PER_MS)} of work per query`,
     follows: last?.plan.text,
     period: periodOf(last),
-    said: last
-      ? {
-          value: node.pauses > 0 ? '–' : Math.round(Number(node.params.serviceTimeMs) * node.slow),
-          says: 'ms/query',
-        }
-      : NO_NUMBER,
+    said: NO_NUMBER,
     widgets: [
       {
         is: 'slots',

@@ -136,8 +136,9 @@ function troubleOf(seen: Storage, last: Write | undefined): LabelledValue | unde
     );
     return { value: '', says: isLed ? 'No write arrives' : 'No leader: nobody writes', stress: 'warns' };
   }
-  if (lost > 0) return { value: lost, says: lost === 1 ? 'lost update' : 'lost updates', stress: 'hurts' };
-  return refused > 0 ? { value: refused, says: 'rejected: work to redo', stress: 'warns' } : undefined;
+  if (lost > 0)
+    return { value: lost, says: `lost ${lost === 1 ? 'update' : 'updates'} so far`, stress: 'hurts' };
+  return refused > 0 ? { value: refused, says: 'rejected so far', stress: 'warns' } : undefined;
 }
 
 function fenceOf({ params }: Storage, followed: Write | undefined): Pick<LogList, 'off' | 'below'> {

@@ -6,7 +6,7 @@ import type { Seen, Watched } from '../../display/details/contract';
 import type { CardDetail, Item } from '../../display/details/widgets';
 import { hasFaultyLink, NO_NUMBER } from '../../display/details/notes';
 import type { Slot, Slots } from '../../display/details/slots';
-import { counted } from '../../wording/phrases';
+import { counted, percent } from '../../wording/phrases';
 import { copiesOf, tailOf, type Copies, type Copy } from '../copies-seen';
 import { REPLICA } from '../kinds';
 import type { ReplicaState, ReplicaContext } from './state';
@@ -89,8 +89,8 @@ export function forkHead(
   const role =
     pair?.own === pair?.copies.primary ? 'primary' : pair && tailOf(pair.own) > 0 ? 'old primary' : 'replica';
   // The load tells a primary that is slow from one that is far away.
-  const busy = Math.round((100 * seen.mean('busyWorkers')) / seen.params.workers);
-  const value = Number.isNaN(busy) ? '–' : `${busy} %`;
+  const busy = seen.mean('busyWorkers') / seen.params.workers;
+  const value = Number.isNaN(busy) ? '–' : percent(busy);
   return { setting: role, said: role === 'primary' ? { value, says: 'busy' } : NO_NUMBER };
 }
 

@@ -4,11 +4,9 @@ import type { Arrow } from '../../display/details/arrows';
 import type { Lent, Seen, Watched } from '../../display/details/contract';
 import { remark } from '../../display/details/notes';
 import type { Slot, Slots } from '../../display/details/slots';
-import { counted, lasting } from '../../wording/phrases';
+import { counted, lasting, percent } from '../../wording/phrases';
 import { AUTOSCALER } from '../kinds';
 import type { ScalerContext, ScalerState } from './index';
-
-export const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
 export function againstTarget({ state, params }: Seen<ScalerState, ScalerContext['params']>): Slots {
   const { utilisation, wanted, present } = state;

@@ -9,12 +9,12 @@ import { NO_NUMBER, remark, type Remark } from '../../display/details/notes';
 import { outcomesOf } from '../../display/details/outcomes';
 import type { Slot, Slots } from '../../display/details/slots';
 import { SERVICE } from '../../toolkit/kinds';
-import { counted } from '../../wording/phrases';
+import { counted, percent } from '../../wording/phrases';
 import { AUTOSCALER } from '../kinds';
 import type { ServiceContext } from '../../serving/service/context';
 import type { ScalerContext, ScalerState } from './index';
 import { network } from './detail-network';
-import { againstTarget, fleet, percent } from './detail-target';
+import { againstTarget, fleet } from './detail-target';
 import { scalesByBacklog } from './params';
 
 type Scaler = Seen<ScalerState, ScalerContext['params']>;

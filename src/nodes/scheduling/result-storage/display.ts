@@ -17,9 +17,9 @@ export const displayed = withDisplay(kind, {
   glyph: 'database',
   summary: (state: ResultStorageState, { workers, ignoresTokens }) => ({
     headline: {
-      value: state.durable.effects,
-      unit: 'runs done',
-      help: 'runs committed, including duplicates',
+      value: { metric: 'effects', stat: 'rate' },
+      unit: 'runs/s',
+      help: 'runs committed per second, including duplicates',
     },
     chip: chipOf(state, ignoresTokens),
     meters: [busyMeter(workers)],

@@ -5,14 +5,14 @@ import type { SchedulerState } from './state';
 import { whyWaiting } from './waits';
 import { kind } from './index';
 
-function summary({ leasing, launches }: SchedulerState): NodeSummary {
+function summary({ leasing }: SchedulerState): NodeSummary {
   const { mode, token } = leasing.lease;
   const leads = mode === 'holding';
   return {
     headline: {
-      value: launches,
-      unit: 'launches',
-      help: 'launches that the queue has acknowledged to this scheduler',
+      value: { metric: 'launches', stat: 'rate' },
+      unit: 'launches/s',
+      help: 'launches per second that the queue acknowledges to this scheduler',
     },
     leads,
     chip: leads ? { text: 'leader', tone: 'good' } : { text: 'standby', tone: 'muted' },
@@ -24,7 +24,8 @@ export const displayed = withDisplay(kind, {
   glyph: 'server',
   summary,
   machines: ({ leasing }: SchedulerState) => leaseMachines(leasing),
-  inspect: ({ leasing, lanes }: SchedulerState, _params, clockUs) => ({
+  inspect: ({ leasing, lanes, launches }: SchedulerState, _params, clockUs) => ({
+    launches,
     lease: inspectLease(leasing, clockUs),
     jobs: Object.fromEntries(
       [...(lanes?.values() ?? [])]

@@ -174,7 +174,11 @@ function sidecarCalls(seen: Service, trip?: Trip): Parts {
     const callee = all.at(-1)?.includes(one) ? to : serviceOf(to, seen);
     return { ...one.bar, says: number === 1 ? `calls ${callee}` : callee === to ? `retry: ${to}` : 'retry' };
   });
-  const said = { value: bars.length, says: 'calls', stress: bars.length > 1 ? 'warns' : 'calm' } as const;
+  const said = {
+    value: bars.length,
+    says: bars.length === 1 ? 'call' : 'calls',
+    stress: bars.length > 1 ? 'warns' : 'calm',
+  } as const;
   const { fromUs, untilUs } = root.bar;
   const lanes = [{ name: serviceOf(node.id, seen), bars, said }];
   return {

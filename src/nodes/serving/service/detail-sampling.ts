@@ -54,11 +54,11 @@ export function samplingArrows({ node, params, shows, named, world }: Watched<Se
   if (params.sampleRatio === 1) return [{ ...ends, text: 'every trace|all', look: 'asks' }];
   const rest: Arrow = {
     ...ends,
-    text: `${100 - percent} % not traced|${100 - percent} % not|${100 - percent} %`,
+    text: `set to skip ${100 - percent} %|skips ${100 - percent} %|${100 - percent} %`,
     look: 'dim',
     fate: 'lost',
   };
   return params.sampleRatio > 0
-    ? [{ ...ends, text: `${percent} % traced|${percent} %`, look: 'asks' }, rest]
+    ? [{ ...ends, text: `set to trace ${percent} %|traces ${percent} %|${percent} %`, look: 'asks' }, rest]
     : [rest];
 }
