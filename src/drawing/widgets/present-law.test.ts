@@ -5,6 +5,7 @@ import { everyNth, isLong } from '../../kernel/testing/effort';
 import type { SimNode } from '../../kernel/world';
 import { sessionOf } from '../../labs/testing/runs';
 import { randomTrial, variantRuns, type VariantRun } from '../../labs/testing/variant-trials';
+import type { Arrow } from '../../nodes/display/details/arrows';
 import type { CardDetail } from '../../protocol/messages';
 import { ERROR_REASONS } from '../../run/metrics/signals';
 import { runViewOf } from '../../run/metrics/view';
@@ -15,6 +16,7 @@ import { detailsAt, detailsRequestOf } from './testing/look';
 
 const SEEDS = isLong ? [1, 2, 3] : [1];
 const CALM_SEC = 2;
+const STEP_US = 100_000;
 /** Its errors come with status 200, so the counters cannot tell them from successes. */
 const HIDES_ERRORS = 'api-design/always-200';
 const SUCCESSES = ['completed', 'fallback'];
@@ -30,7 +32,12 @@ function trialOf(run: VariantRun, seed: number): ReturnType<typeof randomTrial> 
   return trial.inputs.length === 2 ? trial : trialOf(run, seed + 100);
 }
 
-/** How the requests that a card shows have ended. Damage, such as a stale read, is no failed request. */
+const FAILURE_WORDS = /error|fail|not load|no page|unavailable|rejected|\b(429|50\d)\b/i;
+
+/**
+ * How the requests that a card shows have ended. Damage, such as a stale read, is no failed request, and neither is a
+ * blocked attack. A widget with a time axis dates each request, as a chart does, so it may show the past.
+ */
 function outcomesOn({ widgets, period }: CardDetail): Outcome[] {
   return widgets.flatMap((widget) => {
     if (widget.is === 'attempts' && widget.form === 'parts')
@@ -38,14 +45,27 @@ function outcomesOn({ widgets, period }: CardDetail): Outcome[] {
         untilUs === undefined ? [] : hasFailed ? 'failure' : 'success',
       );
     if (widget.is === 'gates')
-      return widget.lanes.flatMap(({ passed, hasFailed }) =>
-        hasFailed ? 'failure' : passed < widget.gates.length ? [] : 'success',
+      return widget.lanes.flatMap(({ passed, hasFailed, isHarmful }) =>
+        isHarmful ? [] : hasFailed || passed < widget.gates.length ? 'failure' : 'success',
       );
     if (widget.is === 'coins') return widget.are === 'given' ? 'success' : [];
-    if (widget.is !== 'screen' || period?.untilUs === undefined) return [];
-    if (widget.verdict?.stress === 'calm') return 'success';
-    return /error|fail|not load|no page|unavailable/i.test(JSON.stringify(widget)) ? 'failure' : [];
+    if (widget.is !== 'screen' || (period && period.untilUs === undefined)) return [];
+    if (widget.verdict?.stress === 'calm' || widget.isServed) return 'success';
+    return FAILURE_WORDS.test(JSON.stringify([widget.items, widget.verdict])) ? 'failure' : [];
   });
+}
+
+/**
+ * Only a response that reaches a client ends a request. A lost attempt may be retried, and a call between servers may
+ * fail while the request succeeds, or the other way round.
+ */
+function outcomesOfArrow(session: Session, { to, text, look, fate }: Arrow): Outcome[] {
+  const isToClient = clientsOf(session).some(({ id, index }) =>
+    [id, session.model.nodes[index].group].includes(to),
+  );
+  if (!isToClient || fate) return [];
+  if (look === 'failed' || look === 'refused' || FAILURE_WORDS.test(text)) return ['failure'];
+  return look === 'answers' ? ['success'] : [];
 }
 
 /** How many requests of all clients have ended in each way so far. */
@@ -62,7 +82,7 @@ function clientsOf({ sim }: Session): SimNode[] {
   return sim.world.nodes.filter((node) => sim.kindOf(node).isSource);
 }
 
-/** For how long an outcome must have been absent, while requests had the other, before no card may show it. */
+/** For how long an outcome must have been absent before no card may show it. */
 function windowsOf(session: Session): Record<Outcome, number> {
   const timeoutMs = Math.max(0, ...clientsOf(session).map(({ params }) => Number(params.timeoutMs) || 0));
   return {
@@ -71,21 +91,28 @@ function windowsOf(session: Session): Record<Outcome, number> {
   };
 }
 
-/** Stops at each moment, and gives the outcomes that are absent then. It also stops where their windows begin. */
+/**
+ * Gives the outcomes that no card may show. It stops at each moment, and as soon as an outcome has become absent, which
+ * is when a card that lags still shows it.
+ */
 function* absentOutcomes(session: Session, moments: readonly number[]): Generator<Outcome[]> {
   const windows = windowsOf(session);
-  const startOf = (outcome: Outcome, us: number): number => Math.max(0, us - windows[outcome]);
-  const stops = new Set(moments.flatMap((us) => [us, ...OUTCOMES.map((one) => startOf(one, us))]));
-  const totals = new Map<number, Record<Outcome, number>>();
-  for (const us of [...stops].sort((a, b) => a - b)) {
+  const lastUs = { success: 0, failure: 0 };
+  const onsets = new Set<Outcome>();
+  let before = totalsOf(session);
+  for (let us = STEP_US; us <= Math.max(...moments); us += STEP_US) {
     session.advance(us);
     const now = totalsOf(session);
-    totals.set(us, now);
-    if (!moments.includes(us)) continue;
-    yield OUTCOMES.filter((outcome) => {
-      const before = totals.get(startOf(outcome, us)) ?? expect.fail();
-      return OUTCOMES.every((one) => now[one] > before[one] === (one !== outcome));
-    });
+    for (const one of OUTCOMES) if (now[one] > before[one]) lastUs[one] = us;
+    before = now;
+    const isAbsent = (one: Outcome): boolean => us - lastUs[one] >= windows[one];
+    // Without a success, the last failure is still the latest news.
+    const absent = OUTCOMES.filter(
+      (one) => isAbsent(one) && (one === 'success' || us - lastUs.success < windows.failure),
+    );
+    const begun = absent.filter((one) => now[one] > 0 && !onsets.has(one));
+    for (const one of begun) onsets.add(one);
+    if (moments.includes(us) || begun.length > 0) yield absent;
   }
 }
 
@@ -101,14 +128,18 @@ it.each(everyNth(await variantRuns(), 12))(
       for (const absent of absentOutcomes(session, times)) {
         const example = narrate(session, { scope: run.scope, step: null })?.example;
         const request = detailsRequestOf(run.lab, session, run.opened);
-        const { cards } = await detailsAt(session, request, { example, isFreePlay: true });
+        const { cards, arrows } = await detailsAt(session, request, { example, isFreePlay: true });
+        const moment = `seed ${seed}, ${inputs.join('; ')}, at ${session.playheadUs / US_PER_S} s`;
+        const judge = (name: string, shown: readonly Outcome[]): void => {
+          for (const one of run.name === HIDES_ERRORS ? [] : absent)
+            if (shown.includes(one)) flaws.push(`${moment}: ${name} shows a ${one}`);
+        };
         for (const [id, card] of Object.entries(cards)) {
-          const place = `seed ${seed}, ${inputs.join('; ')}, at ${session.playheadUs / US_PER_S} s: ${id}`;
           if ((card?.period?.untilUs ?? Infinity) < session.playheadUs - CALM_SEC * pace * US_PER_S)
-            flaws.push(`${place} shows an example that is over`);
-          const shown = card && run.name !== HIDES_ERRORS ? outcomesOn(card) : [];
-          for (const one of absent) if (shown.includes(one)) flaws.push(`${place} shows a ${one}`);
+            flaws.push(`${moment}: ${id} shows an example that is over`);
+          if (card) judge(id, outcomesOn(card));
         }
+        for (const arrow of arrows) judge(`“${arrow.text}” to ${arrow.to}`, outcomesOfArrow(session, arrow));
       }
     }
     expect(flaws).toEqual([]);

@@ -2,7 +2,7 @@
 import type { Sent } from '../../kernel/index';
 import type { Arrow } from '../display/details/arrows';
 import type { Period, Watched } from '../display/details/contract';
-import { heldUs, roundest, sentOf } from '../display/details/sent';
+import { heldUs, isAnswered, roundest, sentOf } from '../display/details/sent';
 import { euros } from '../wording/phrases';
 import type { Payment, PaymentMessages } from './messages';
 
@@ -25,6 +25,8 @@ interface Leg extends Pick<Arrow, 'fate'> {
   key: string | null;
   attempt: number;
   sentUs: number;
+  /** A receipt that came when the client no longer waited for it. */
+  isLate?: boolean;
 }
 
 export interface SeenPayment {
@@ -90,9 +92,12 @@ function noteSent(seen: Map<number, SeenPayment>, message: Message, atUs: number
 }
 
 /** The oldest first. */
-export function paymentsSeen({ recent }: Watched): SeenPayment[] {
+export function paymentsSeen(context: Watched): SeenPayment[] {
   const seen = new Map<number, SeenPayment>();
-  for (const { kind, subject, atUs } of recent()) {
+  const ignored = sentOf(context).flatMap((sent) =>
+    sent.reply && !isAnswered(sent) ? sent.reply.message : [],
+  );
+  for (const { kind, subject, atUs } of context.recent()) {
     if (kind !== 'send' && kind !== 'deliver' && kind !== 'drop') continue;
     const message = kind === 'drop' ? (subject as { message: Message }).message : (subject as Message);
     if (kind === 'send') noteSent(seen, message, atUs);
@@ -110,6 +115,8 @@ export function paymentsSeen({ recent }: Watched): SeenPayment[] {
     if (isTry) continue;
     if (kind === 'send') one.receipts++;
     else if (kind === 'drop') one.lostAnswers++;
+    else if (leg && ignored.some((reply) => reply.number === number && reply.link === link))
+      leg.isLate = true;
     else one.isPaid = true;
   }
   return [...seen.values()];

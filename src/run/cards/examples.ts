@@ -3,6 +3,7 @@ import type { Watched } from '../../nodes/display/details/contract';
 import type { Screen } from '../../nodes/display/details/screen';
 import {
   hasFailed,
+  isRequestOf,
   periodOf,
   PRESENT_SEC,
   sentOf,
@@ -133,8 +134,7 @@ function withoutExample(session: Session, draft: Draft): Draft {
   };
   const clients = widgets.some(({ is }) => is === 'screen') ? ownClients(session, draft) : [];
   const last = sentOf(draft.seen).findLast(
-    ({ message: { role, from }, outcome = 'cancelled' }) =>
-      role === 'request' && clients.includes(from) && outcome !== 'cancelled',
+    (sent) => isRequestOf(sent, clients) && (sent.outcome ?? 'cancelled') !== 'cancelled',
   );
   const shown = last && withRequest(session, empty, last);
   return shown && !isOver(shown) ? shown : empty;

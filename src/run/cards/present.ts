@@ -5,7 +5,7 @@
 import type { Arrow } from '../../nodes/display/details/arrows';
 import type { Watched } from '../../nodes/display/details/contract';
 import type { Screen } from '../../nodes/display/details/screen';
-import { PRESENT_SEC } from '../../nodes/display/details/sent';
+import { isRequestOf, PRESENT_SEC, sentOf } from '../../nodes/display/details/sent';
 import type { CardDetail, Widget, Wire } from '../../nodes/display/details/widgets';
 import type { Session } from '../session';
 import { deadNodeNote } from './dead-node';
@@ -51,6 +51,23 @@ function withoutGoneUser(session: Session, draft: Draft): Draft {
     detail: { ...draft.detail, widgets, follows: undefined, period: undefined },
     arrows: [],
   };
+}
+
+/** A phone that shows no trouble is ahead of the metrics below it, if a request has succeeded since their window. */
+function withRecovery(draft: Draft): Draft {
+  const { seen, detail } = draft;
+  const clients = seen.members.map(({ id }) => id);
+  const hasSucceeded = (): boolean =>
+    sentOf(seen).some(
+      (sent) =>
+        isRequestOf(sent, clients) && sent.outcome === 'answer' && (sent.endedUs ?? 0) >= seen.window.toUs,
+    );
+  const widgets = detail.widgets.map((one) =>
+    one.is === 'screen' && seen.isFreePlay && !showsTrouble(one) && hasSucceeded()
+      ? { ...one, isServed: true }
+      : one,
+  );
+  return { ...draft, detail: { ...detail, widgets } };
 }
 
 /** The arrow as it can be drawn across an obstacle, if at all. */
@@ -107,6 +124,6 @@ function presentDetail(
 
 /** @param shown the nodes and groups that have a card */
 export function heldToPresent(session: Session, drawn: Draft, shown?: readonly string[] | null): Draft {
-  const draft = withoutGoneUser(session, drawn);
+  const draft = withRecovery(withoutGoneUser(session, drawn));
   return { ...draft, detail: presentDetail(session, draft, shown), arrows: presentArrows(session, draft) };
 }

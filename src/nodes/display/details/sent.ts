@@ -165,6 +165,11 @@ export function roundest<T>(some: readonly T[], numberOf: (one: T) => number): T
 
 export const keyOf = ({ message }: Sent): number => clientFields(message).key ?? 0;
 
+/** Tells whether it is an attempt of a request of these clients. A call on the side is not counted as one. */
+export function isRequestOf({ message: { role, request, from } }: Sent, clients: readonly string[]): boolean {
+  return role === 'request' && request !== 0 && clients.includes(from);
+}
+
 /** Tells whether a reply has ended the attempt. */
 export const isAnswered = ({ outcome }: Sent): boolean =>
   outcome === 'answer' || outcome === 'error' || outcome === 'refused';
@@ -185,13 +190,21 @@ export function heldUs({ isFreePlay, secondUs }: Watched, sec: number): number {
 }
 
 /**
+ * The time since which a card sums up how requests have ended. A story may ask for `sec` real seconds. Free play looks
+ * back neither beyond the present nor beyond the charts' window, so that no outcome outlasts the charts' headline.
+ */
+export function outcomesSinceUs(seen: Watched, sec: number): number {
+  const { isFreePlay, nowUs, secondUs, window } = seen;
+  const presentUs = isFreePlay ? Math.max(nowUs - PRESENT_SEC * secondUs, window.fromUs) : 0;
+  return Math.max(nowUs - sec * secondUs, presentUs, knownSinceUs(seen));
+}
+
+/**
  * While no request of some clients succeeds: the one to follow in place of an older success. It is the latest that has
  * failed, or else the first that waits.
  */
 export function unservedRequest(seen: Watched, clients: readonly string[]): Sent | undefined {
-  const own = sentOf(seen).filter(
-    ({ message }) => message.role === 'request' && clients.includes(message.from),
-  );
+  const own = sentOf(seen).filter((sent) => isRequestOf(sent, clients));
   const servedUs = own.reduce(
     (us, one) => (one.outcome === 'answer' ? Math.max(us, one.endedUs ?? 0) : us),
     0,

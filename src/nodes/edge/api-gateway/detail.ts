@@ -8,7 +8,7 @@ import type { Gate, GateLane, Gates } from '../../display/details/gates';
 import type { Strip } from '../../display/details/widgets';
 import { NO_NUMBER } from '../../display/details/log';
 import { areConnected } from '../../display/details/reach';
-import { knownSinceUs, sentOf } from '../../display/details/sent';
+import { outcomesSinceUs, sentOf } from '../../display/details/sent';
 import { isOverloaded } from '../auth-service/state';
 import { forgeryTest } from '../forged';
 import { API_GATEWAY, AUTH_SERVICE } from '../kinds';
@@ -132,7 +132,8 @@ function laneOf(fate: Fate, fates: readonly Fate[], checks: readonly Check[], au
   const onlyReads = role === 'thief' && device >= 0 && requests.every((one) => one && isSafe(one.method));
   const [[user, other], share] = [usersOf(fate), shareOf(fate, fates)];
   // A part of a crowd that is one person has that name.
-  const isOne = role === 'user' && share === '(some)' && user !== '' && !other;
+  const isCrowd = fates.some((one) => one.from === from && usersOf(one).some((name) => name !== user));
+  const isOne = role === 'user' && share === '(some)' && user !== '' && !other && isCrowd;
   const placeOf = (one: Cause): number => checks.findIndex(({ causes }) => causes.includes(one));
   const isSpoofing =
     role === 'forger' && placeOf('userOverLimit') >= 0 && placeOf('userOverLimit') < placeOf('badSignature');
@@ -220,8 +221,8 @@ function arrows(seen: Watched<GatewayParams>): Arrow[] {
 }
 
 function gates(seen: Gateway): Gates {
-  const { params, state, nowUs, secondUs } = seen;
-  const sinceUs = Math.max(nowUs - COUNTED_SEC * secondUs, knownSinceUs(seen));
+  const { params, state, nowUs } = seen;
+  const sinceUs = outcomesSinceUs(seen, COUNTED_SEC);
   const { risk, checksRoles } = seen.named(params.policy).at(0)?.params ?? {};
   const riskGate = risk === 'ignored' ? { isOff: true } : risk === 'alerts' ? { hint: 'set by hand' } : {};
   const all = checksOf(params, state.without === 'fails open').map((check): Check =>

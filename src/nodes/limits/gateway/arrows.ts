@@ -3,7 +3,7 @@ import { US_PER_S } from '../../../kernel/index';
 import { clientFields } from '../../toolkit/client-fields';
 import type { Arrow } from '../../display/details/arrows';
 import type { Watched } from '../../display/details/contract';
-import { sentOf, type Sent } from '../../display/details/sent';
+import { outcomesSinceUs, sentOf, type Sent } from '../../display/details/sent';
 import { TRAFFIC_SOURCE } from '../../toolkit/kinds';
 import { listed } from '../../wording/phrases';
 import { senderOf } from '../../toolkit/senders';
@@ -30,8 +30,8 @@ type Gateways = Watched<GatewayContext['params']>;
 const isRejected = ({ reply }: Sent): boolean => reply?.message.status === 'rejected';
 
 function flowsOf(seen: Gateways): Flow[] {
-  const { world, members, params, nowUs, secondUs, recent } = seen;
-  const fromUs = Math.max(nowUs - COUNTED_SEC * secondUs, recent().at(0)?.atUs ?? 0);
+  const { world, members, params, nowUs } = seen;
+  const fromUs = outcomesSinceUs(seen, COUNTED_SEC);
   const lately = sentOf(seen).filter(
     ({ message }) => message.role === 'request' && message.sentAtUs > fromUs,
   );

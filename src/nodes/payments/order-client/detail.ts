@@ -67,7 +67,9 @@ function arrows(seen: Clients): Arrow[] {
   const one = followedOf(seen);
   if (!one) return [];
   const { payment, client, service, legs } = one;
-  const all = legs.map(({ key, fate, attempt, sentUs }, i): Arrow => {
+  const all = legs.map(({ key, fate, attempt, sentUs, isLate }, i): Arrow => {
+    if (isLate)
+      return { from: service, to: client, text: 'paid', look: 'gone', note: 'after the timeout|too late' };
     if (key === null) {
       const note = fate === 'lost' ? 'response lost|lost' : undefined;
       return { from: service, to: client, text: 'paid', look: 'answers', fate, note };

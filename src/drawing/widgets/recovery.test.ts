@@ -1,0 +1,74 @@
+/** While a system recovers, the parts of a card agree with each other and with the charts. */
+import { expect, it } from 'vitest';
+import { US_PER_S } from '../../kernel/shared/time';
+import { sessionOf } from '../../labs/testing/runs';
+import { variantRuns } from '../../labs/testing/variant-trials';
+import type { Widget } from '../../nodes/display/details/widgets';
+import { viewOfSummary, type ClientSignals } from '../../run/cards/summaries';
+import { loadAllParts } from '../../scenario/model/parts';
+import { detailsAt, detailsRequestOf } from './testing/look';
+
+interface Moment {
+  widgets: Widget[];
+  /** Those of the client that the test names. */
+  signals: ClientSignals;
+}
+
+await loadAllParts();
+const runs = await variantRuns();
+
+/** The open cards of a variant in free play, four times a second from 12 to 30 s. */
+async function momentsOf(name: string, client: string, input: string): Promise<Moment[]> {
+  const { lab, knobs, opened } = runs.find((run) => run.name.startsWith(name)) ?? expect.fail(name);
+  const session = sessionOf(lab, { knobs, inputs: [input] });
+  const moments: Moment[] = [];
+  for (let us = 12 * US_PER_S; us <= 30 * US_PER_S; us += US_PER_S / 4) {
+    session.advance(us);
+    const { cards } = await detailsAt(session, detailsRequestOf(lab, session, opened), { isFreePlay: true });
+    const node = session.sim.world.nodes.find(({ id }) => id === client) ?? expect.fail(client);
+    moments.push({
+      widgets: Object.values(cards).flatMap((card) => card?.widgets ?? []),
+      signals: viewOfSummary(session.sim, node, us).signals ?? expect.fail(client),
+    });
+  }
+  return moments;
+}
+
+const lacks = (lab: string): boolean => !runs.some(({ name }) => name.startsWith(`${lab}/`));
+
+it.skipIf(lacks('api-gateway'))('a lane of failures is gone once the charts show no errors', async () => {
+  const moments = await momentsOf('api-gateway/authenticate-first', 'users', '12s..17s spike users 10x');
+  const hasFailedLane = ({ widgets }: Moment): boolean =>
+    widgets.some((one) => one.is === 'gates' && one.lanes.some(({ hasFailed }) => hasFailed));
+  const recovered = moments.slice(moments.findLastIndex(({ signals }) => signals.errors > 0) + 1);
+  expect(moments.some(hasFailedLane)).toBe(true);
+  expect(recovered.length).toBeGreaterThan(0);
+  expect(recovered.filter(hasFailedLane)).toEqual([]);
+});
+
+it.skipIf(lacks('graphql-n-plus-one'))(
+  'a phone with good news drops metrics that have only errors',
+  async () => {
+    // The metrics lag most when the recovery comes early in their window.
+    const moments: Moment[] = [];
+    for (const endMs of [15_000, 15_250, 15_500, 15_750])
+      moments.push(...(await momentsOf('graphql-n-plus-one/', 'feed', `12s..${endMs}ms spike feed 10x`)));
+    const phones = moments
+      .filter(({ signals }) => signals.throughput === 0 && signals.errors > 0)
+      .flatMap(({ widgets }) => widgets.filter((one) => one.is === 'screen'))
+      .filter(({ verdict }) => verdict?.stress === 'calm');
+    expect(new Set(phones.map(({ isServed }) => isServed))).toEqual(new Set([true]));
+  },
+);
+
+it.skipIf(lacks('scaling'))('the servers draw at most one session of a user as in use', async () => {
+  const moments = await momentsOf('scaling/horizontal-stateful', 'clients', '12s..20s isolate s4');
+  const sessions = moments.map(({ widgets }) =>
+    widgets.flatMap((one) => (one.is === 'vessel' ? (one.items ?? []) : [])),
+  );
+  expect(sessions.at(-1)?.some(({ look }) => look === 'repeat')).toBe(true);
+  for (const items of sessions) {
+    const users = items.flatMap(({ id, look }) => (look === 'asks' ? id : []));
+    expect(users).toEqual([...new Set(users)]);
+  }
+});
