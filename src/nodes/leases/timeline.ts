@@ -5,6 +5,7 @@ import { majorityOf, type Grant, type Lease as Believed } from '../../patterns/l
 import type { Watched } from '../display/details/contract';
 import type { Lease, LeaseSpan } from '../display/details/lease';
 import { entriesOf } from '../display/details/own-entries';
+import { PRESENT_SEC } from '../display/details/sent';
 import { trueTimeUs } from '../display/details/times';
 import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_CLIENT, LOCK_SERVICE } from './kinds';
 import type { LockRequest } from './messages';
@@ -20,9 +21,14 @@ export type Granted = {
 };
 
 /** A case stays in sight for so many real seconds after its end. */
-export const CASE_SEC = 6;
+const CASE_SEC = 6;
 /** The picture never reaches further back than so many lengths of a lease, unless it waits at a case. */
 const LENGTHS_KEPT = 3;
+
+/** A case that has ended before this time is out of sight. */
+export function casesFromUs({ nowUs, secondUs, isFreePlay }: Watched): number {
+  return nowUs - (isFreePlay ? PRESENT_SEC : CASE_SEC) * secondUs;
+}
 
 function goesDown(entry: unknown): boolean {
   return ['crashes', 'dies', 'leaves'].includes((entry as LifecycleEntry).change);
@@ -97,7 +103,7 @@ export function forEach<P>(seen: Watched<P>, rowOf: (one: Watched<P>) => Lease):
   return { ...first, others };
 }
 
-/** The widget with those spans that can be in sight. */
+/** The widget with those spans that can be in sight. In free play it waits at no case, so it always shows now. */
 export function leaseOf(seen: Watched, lease: Omit<Lease, 'is' | 'group' | 'lastsUs'>): Lease {
   const lastsUs = Math.max(1, ...holdersIn(seen).map(({ params }) => Number(params.ttlMs))) * US_PER_MS;
   const sinceUs = seen.nowUs - LENGTHS_KEPT * lastsUs - CASE_SEC * seen.secondUs;
@@ -105,7 +111,8 @@ export function leaseOf(seen: Watched, lease: Omit<Lease, 'is' | 'group' | 'last
   const spans = lease.spans
     .filter(({ untilUs }) => untilUs > sinceUs)
     .map((span) => (hasTokens ? span : { ...span, token: undefined }));
-  return { ...lease, is: 'lease', group: 'leases', lastsUs, spans };
+  const followed = seen.isFreePlay ? undefined : lease.followed;
+  return { ...lease, is: 'lease', group: 'leases', lastsUs, spans, followed };
 }
 
 type Belief = Pick<LeaseSpan, 'token' | 'fromUs' | 'untilUs'> & { isOpen: boolean; hasRunOut?: boolean };
@@ -141,7 +148,7 @@ export function beliefsOf(
   lease: Believed | null,
   words: BeliefWords,
 ): Pick<Lease, 'side' | 'spans' | 'followed'> {
-  const { node, world, nowUs, secondUs } = seen;
+  const { node, world, nowUs } = seen;
   const services = world.nodes.filter(({ kind, present }) => present && kind === LOCK_SERVICE);
   const named = services.filter(({ id }) => id === node.params.locks);
   const truths = (named.length > 0 ? named : services).map((server) =>
@@ -160,7 +167,7 @@ export function beliefsOf(
       ...(trueUntilUs < toUs && { stale: { fromUs: trueUntilUs, says: words.stale } }),
     };
   });
-  const first = spans.find(({ stale, untilUs }) => stale && untilUs > nowUs - CASE_SEC * secondUs);
+  const first = spans.find(({ stale, untilUs }) => stale && untilUs > casesFromUs(seen));
   const followed = first?.stale && { atUs: first.stale.fromUs, untilUs: Math.min(nowUs, first.untilUs) };
   return { side: 'belief', spans, followed };
 }

@@ -108,6 +108,7 @@ function withUnserved(session: Session, draft: Draft): Draft | undefined {
 /** Keeps the mechanism, and what the node stores. */
 function emptied(widget: Widget): Widget {
   if (widget.is === 'screen') return { ...widget, ...PHONES.idle };
+  if (widget.is === 'log') return widget.idle ?? widget;
   if (widget.is === 'gates') return { ...widget, lanes: [], quote: undefined };
   if (widget.is === 'attempts' && widget.form === 'parts')
     return { ...widget, rows: [], missing: widget.missing ?? widget.idle ?? IDLE };
@@ -147,7 +148,7 @@ export function withPresentExamples(
   redraw: (id: string, context: Watched) => Draft | undefined,
 ): Draft[] {
   let present: Partial<Watched> | undefined;
-  return drafts.map((draft) => {
+  const chosen = drafts.map((draft) => {
     const unserved = withUnserved(session, draft);
     if (unserved && !isOver(unserved)) return unserved;
     if (!isOver(draft)) return isOutdated(session, draft) ? withoutExample(session, draft) : draft;
@@ -156,4 +157,13 @@ export function withPresentExamples(
     if (isOver(fresh) || fresh.detail.widgets.length === 0) return withoutExample(session, draft);
     return fresh.detail.period && !isOutdated(session, fresh) ? fresh : withoutExample(session, fresh);
   });
+  const abandoned = drafts.flatMap(({ detail: { widgets, period } }, i) =>
+    period && widgets.some(({ is }) => is === 'screen') && chosen[i].detail.period?.fromUs !== period.fromUs
+      ? period.fromUs
+      : [],
+  );
+  // The cards that shared the example of a phone would be read as the steps of its new request.
+  return chosen.map((draft) =>
+    abandoned.includes(draft.detail.period?.fromUs ?? NaN) ? withoutExample(session, draft) : draft,
+  );
 }

@@ -9,6 +9,7 @@ import { isRequestOf, PRESENT_SEC, sentOf } from '../../nodes/display/details/se
 import type { CardDetail, Widget, Wire } from '../../nodes/display/details/widgets';
 import type { Session } from '../session';
 import { deadNodeNote } from './dead-node';
+import { isOnIdleLink } from './idle-links';
 import { deathOfAll, obstacleBetween, presentNodesNamed, type Obstacle } from './obstacles';
 
 /** What a kind has drawn for one card. */
@@ -94,7 +95,7 @@ function presentArrows(session: Session, draft: Draft): Arrow[] {
   return draft.arrows.flatMap((arrow) => {
     // The first steps of an example stay as long as the example does.
     const isOld = !draft.detail.period && nowUs - (arrow.sentUs ?? nowUs) > PRESENT_SEC * secondUs;
-    if (isFreePlay && isOld) return [];
+    if (isFreePlay && (isOld || isOnIdleLink(session, arrow, draft.seen))) return [];
     // A request that did not arrive has no response.
     if (stopped.some(({ from, to }) => from === arrow.to && to === arrow.from)) return [];
     const obstacle = obstacleBetween(session, arrow.from, arrow.to);

@@ -103,7 +103,10 @@ export type LogList = {
   said?: LabelledValue;
 };
 
-export type Log = LogRows | LogList;
+export type Log = (LogRows | LogList) & {
+  /** Only in a log whose entries belong to the card's example: what free play shows while there is none. */
+  idle?: LogRows | LogList;
+};
 
 /** For the head of a card whose log has the number that matters. */
 export const NO_NUMBER: LabelledValue = { value: '', says: '' };

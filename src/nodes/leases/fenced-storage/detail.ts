@@ -9,7 +9,7 @@ import { entriesOf } from '../../display/details/own-entries';
 import { trueTimeUs } from '../../display/details/times';
 import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
 import type { StorageAnswer, StorageRequest } from '../messages';
-import { asksSeveralServers, CASE_SEC, holdersIn, showsTokens } from '../timeline';
+import { asksSeveralServers, casesFromUs, holdersIn, showsTokens } from '../timeline';
 import type { FencedStorageState } from './state';
 import type { StorageContext } from './index';
 
@@ -81,10 +81,10 @@ function writesOf({ node, recent }: Storage): Write[] {
 }
 
 /** The last write that came too late, for some seconds. */
-function caseIn(writes: readonly Write[], { nowUs, secondUs }: Storage): Write | undefined {
+function caseIn(writes: readonly Write[], seen: Storage): Write | undefined {
   return writes.findLast(
     ({ fate, isOld, atUs }) =>
-      (isOld || fate === 'overwrites' || fate === 'refused') && atUs > nowUs - CASE_SEC * secondUs,
+      (isOld || fate === 'overwrites' || fate === 'refused') && atUs > casesFromUs(seen),
   );
 }
 

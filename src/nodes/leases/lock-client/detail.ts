@@ -35,7 +35,8 @@ function lease(seen: Watched): Lease {
   return leaseOf(seen, {
     ...beliefsOf(seen, state?.leasing.lease ?? null, WORDS),
     note: pauseOf(seen, state?.phase === 'stalled'),
-    ...(state?.phase === 'locking' && { idle: 'has requested the lock' }),
+    ...(state?.phase === 'locking' && { idle: 'waits for the lock' }),
+    ...(state?.phase === 'resting' && { idle: 'idle' }),
   });
 }
 

@@ -8,7 +8,7 @@ import { roughly } from '../../display/details/times';
 import { LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
 import {
   asksSeveralServers,
-  CASE_SEC,
+  casesFromUs,
   forEach,
   grantedBy,
   holdersIn,
@@ -23,7 +23,7 @@ function nounOf(seen: Watched): string {
 }
 
 function lease(seen: Watched): Lease {
-  const { node, world, nowUs, secondUs } = seen;
+  const { node, world, nowUs } = seen;
   const [all, noun] = [grantedBy(node, seen), asksSeveralServers(seen) ? 'grant' : nounOf(seen)];
   const hasRunOut = ({ isCut, untilUs }: Granted): boolean => !isCut && untilUs <= nowUs;
   const spans = all.map((one): LeaseSpan => {
@@ -46,7 +46,7 @@ function lease(seen: Watched): Lease {
       ...(hasRunOut(one) && { end: 'expired' }),
     };
   });
-  const first = all.find((one) => hasRunOut(one) && one.untilUs > nowUs - CASE_SEC * secondUs);
+  const first = all.find((one) => hasRunOut(one) && one.untilUs > casesFromUs(seen));
   // The expiry of one grant among several does not end the lock.
   const followed = first && noun !== 'grant' ? { atUs: first.untilUs, untilUs: first.untilUs } : undefined;
   return leaseOf(seen, { side: 'truth', spans, idle: 'nobody holds it', followed });

@@ -2,7 +2,7 @@
 import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
 import type { Arrow } from '../../display/details/arrows';
 import { defineDetail, type Lent, type Watched } from '../../display/details/contract';
-import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../display/details/log';
+import { NO_NUMBER, type Log, type LogEntry, type LogList, type LogStep } from '../../display/details/log';
 import type { Screen, ScreenItem } from '../../display/details/screen';
 import { SAGA_ORCHESTRATOR } from '../kinds';
 import { holdingAt, orchestratedOrder, orderSeen, periodOf, type SeenOrder } from '../order-seen';
@@ -48,26 +48,34 @@ function isDoneUnheard(at: number, order: SeenOrder, seen: Watched): boolean {
   );
 }
 
-function steps(seen: Watched<Record<string, unknown>>): LogList {
+function stepEntry(at: number, state: StepState): LogEntry {
+  return { at, text: `${taskOf({ step: at, undo: false })}|${ORDER_SAGA[at].id}`, ...LOOKS[state] };
+}
+
+function steps(seen: Watched<Record<string, unknown>>): Log {
   const order = orchestratedOrder(seen);
   const states = order?.saga.steps ?? [];
   const entries = states.slice(0, states.indexOf('refused') + 1 || undefined).map((state, at): LogEntry => ({
-    at,
-    text: `${taskOf({ step: at, undo: false })}|${ORDER_SAGA[at].id}`,
-    ...LOOKS[state],
+    ...stepEntry(at, state),
     ...(order && isDoneUnheard(at, order, seen) && { state: 'waits', end: 'done, no reply' }),
   }));
-  const list = {
+  const list: LogList = {
     is: 'log',
     form: 'list',
     entries,
     shows: 'oldest',
     empty: 'no order yet',
     isSpread: true,
-  } as const;
-  if (seen.params.compensates === false)
-    return { ...list, off: { name: 'No compensation', says: 'no step is undone' } };
-  return { ...list, below: order && endOf(order) };
+  };
+  const idle = { ...list, entries: ORDER_SAGA.map((_, at) => stepEntry(at, 'waiting')) };
+  if (seen.params.compensates !== false)
+    return {
+      ...list,
+      below: order && endOf(order),
+      idle: { ...idle, below: { text: 'Waits for an order|No order', state: 'due' } },
+    };
+  const off = { name: 'No compensation', says: 'no step is undone' };
+  return { ...list, off, idle: { ...idle, off } };
 }
 
 function fateOf(order: SeenOrder, seen: Watched): [ScreenItem, Screen['verdict']] {

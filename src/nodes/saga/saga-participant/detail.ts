@@ -2,7 +2,7 @@
 import { ORDER_SAGA } from '../../../patterns/saga/index';
 import type { Arrow } from '../../display/details/arrows';
 import { defineDetail, type Watched } from '../../display/details/contract';
-import { NO_NUMBER, type LogRows, type LogStep } from '../../display/details/log';
+import { NO_NUMBER, type Log, type LogRows, type LogStep } from '../../display/details/log';
 import { participantOf } from '../choreographed-orders';
 import { eventsSeen, WORDS, type OrderEventSeen } from '../events-seen';
 import { SAGA_PARTICIPANT } from '../kinds';
@@ -40,10 +40,14 @@ function cellsOf(order: SeenOrder, { node, params: { role } }: Participant): Log
   ];
 }
 
-function holding(seen: Participant): LogRows {
+function holding(seen: Participant): Log {
   const order = orderSeen(seen);
   const entries = (order ? cellsOf(order, seen) : []).map((cell, i) => ({ ...cell, at: i + 1 }));
-  return { is: 'log', form: 'row', group: 'order', rows: [{ entries }], most: 2 };
+  const log: LogRows = { is: 'log', form: 'row', group: 'order', rows: [{ entries }], most: 2 };
+  return {
+    ...log,
+    idle: { ...log, rows: [{ entries: [{ at: 1, text: 'no new order|no order', state: 'due' }] }] },
+  };
 }
 
 const FATES: Readonly<Record<OrderEventSeen['place'], Partial<Arrow>>> = {
