@@ -43,6 +43,13 @@ describe('clips', () => {
     expect(sides('29s crash s1')).toEqual(['before']);
   });
 
+  it('name only the fault where its targets would be cut off', () => {
+    const labelAt = (sec: number): string =>
+      layout([`${sec}s partition users,balances | store,service`])[0].label;
+    expect(labelAt(1)).toContain('balances');
+    expect(labelAt(24)).toBe('Partition');
+  });
+
   it('of one pause are all named, and equal ones together', () => {
     const slow = ['a', 'b', 'c', 'd'].map((id) => `5s slow ${id} 5`);
     const placed = layout([...slow, '5000001us set a.breaker true']);

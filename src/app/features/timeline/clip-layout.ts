@@ -1,7 +1,7 @@
 /** Gives each clip of the timeline a row, and places its label so that nothing covers or crosses it. Pure. */
 import type { Clip } from '../../../protocol/messages';
 import { widthOf } from '../../../drawing/text/text-width';
-import type { ClipGroup } from '../../../drawing/charts/bands';
+import { briefLabelOf, type ClipGroup } from '../../../drawing/charts/bands';
 import { isMoment } from '../../../drawing/charts/slider-range';
 
 /** The most rows of clips. If more clips overlap in time, newer ones cover older ones. */
@@ -57,6 +57,20 @@ function placeLabel(text: string, mark: Extent, widthPx: number, isRing: boolean
   return roomOf(best) >= Math.min(width, MIN_LABEL_PX) ? best : null;
 }
 
+/** A label that would be cut off gives way to its first words, which name the fault without its targets. */
+function fitLabel(
+  label: string,
+  clip: Clip,
+  placeOf: (text: string) => ClipLabel | null,
+): Pick<PlacedGroup, 'label' | 'place'> {
+  const place = placeOf(label);
+  const isWhole = place !== null && place.right - place.left >= widthOf(label, { size: PX.font }) - 0.5;
+  const brief = briefLabelOf(clip);
+  return !isWhole && brief !== undefined && label.startsWith(brief)
+    ? { label: brief, place: placeOf(brief) }
+    : { label, place };
+}
+
 function overlap(a: Extent | null, b: Extent | null): boolean {
   return a !== null && b !== null && a.left < b.right && b.left < a.right;
 }
@@ -82,7 +96,7 @@ export function layoutClips(
     if (!clip) continue;
     const [x, isRing] = [xOf(clip.input.atUs), isMoment(clip)];
     const mark = isRing ? { left: x - PX.ringRadius, right: x + PX.ringRadius } : barOf(clip);
-    const place = placeLabel(group.label, mark, widthPx, isRing);
+    const { label, place } = fitLabel(group.label, clip, (text) => placeLabel(text, mark, widthPx, isRing));
     // A ring may sit on the end of a bar, as a restart does on its crash.
     const left = Math.min(x, place?.left ?? x);
     const free =
@@ -98,7 +112,7 @@ export function layoutClips(
       place && place.side !== 'before' ? place.right + PX.padding : 0,
     );
     free.lastUse = placed.length;
-    placed.push({ ...group, row: free.row, mark, place });
+    placed.push({ ...group, label, row: free.row, mark, place });
   }
   return placed;
 }
