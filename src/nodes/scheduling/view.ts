@@ -55,8 +55,10 @@ export type Schedule = {
     forbidsOverlap: boolean;
     /** `02:30 CEST`. */
     clock: string;
-    /** The local time of each minute, and the scheduler that led in its middle or after that; empty for nobody. */
-    minutes: { time: string; leader: string; isAfterChange: boolean }[];
+    /** The local time of each minute. */
+    minutes: { time: string; isAfterChange: boolean }[];
+    /** Who has led up to now; empty for nobody. `from` and `length` are in minutes, with their fractions. */
+    leaders: { leader: string; from: number; length: number }[];
     /** The index of the current minute. */
     now: number;
     rows: ScheduleRow[];

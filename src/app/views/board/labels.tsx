@@ -2,11 +2,14 @@
 import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { widthOf } from '../../../drawing/text/text-width';
-import type { BoardRow } from '../../../nodes/display/view';
+import type { BoardRow, Membership } from '../../../nodes/display/view';
 import { downLabel } from '../../../drawing/diagram/down-labels';
 import { faultLabel, faultOf } from '../../../drawing/diagram/fault-labels';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../drawing/pens/epochs';
+import { memberOf, staleLeaders } from '../cluster/members';
+import { useClusterLabels } from '../cluster/use-cluster-labels';
+import { useViewData } from '../cluster/use-view-data';
 import { useNodeButton } from '../ring/use-node-button';
 import styles from './board.module.css';
 import {
@@ -27,6 +30,9 @@ export function BoardLabels({ table, layout }: { table: BoardTable; layout: Boar
   const { columns } = frame;
   const { nameW, left, top, cellW, cellH, isDense } = layout;
   const priorityNodes = usePriorityNodes();
+  const { roles } = useClusterLabels(columns[0] ?? '');
+  const snapshots = useViewData<Membership>('membership', null, layout.hasPills ? null : []);
+  const stale = staleLeaders((snapshots ?? []).map((snapshot) => memberOf(snapshot, roles)));
   const counts = frame.counts ? countMarksByColumn(table, frame.counts.letters) : [];
   const columnsWithCounts = counts.flatMap((count, i) => (count > 0 ? [i] : []));
   columnsWithCounts.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
@@ -55,7 +61,12 @@ export function BoardLabels({ table, layout }: { table: BoardTable; layout: Boar
           {frame.hasPlainColumns ? (
             columns[i]
           ) : (
-            <NodeLabel id={columns[i] ?? ''} hasRole={!isDense} width={cellW} />
+            <NodeLabel
+              id={columns[i] ?? ''}
+              hasRole={!isDense}
+              width={cellW}
+              isStale={stale.includes(columns[i] ?? '')}
+            />
           )}
         </div>
       ))}
@@ -95,10 +106,13 @@ const NodeLabel = memo(function NodeLabel({
   id,
   hasRole,
   width,
+  isStale = false,
 }: {
   id: string;
   hasRole: boolean;
   width: number;
+  /** It leads, and another node leads a higher term. */
+  isStale?: boolean;
 }) {
   const isRoomy = width >= 58;
   const button = useNodeButton(id);
@@ -106,9 +120,11 @@ const NodeLabel = memo(function NodeLabel({
     summaries[id]?.life === 'down' ? 'down' : faultLabel(summaries[id]),
   );
   const chip = useLab(({ summaries }) => summaries[id]?.chip);
-  const isLeader = useLab(({ summaries }) => summaries[id]?.leads === true);
+  const isLeader = useLab(({ summaries }) => summaries[id]?.leads === true) && !isStale;
   const downText = useLab(({ summaries }) => downLabel(summaries[id]));
-  const role = (fault === 'down' && isRoomy ? downText : fault) || (chip?.text.split(' · ')[0] ?? '');
+  const ownRole = `${isStale ? 'stale ' : ''}${chip?.text.split(' · ')[0] ?? ''}`;
+  const tone = isStale && chip?.tone !== 'bad' ? 'warn' : chip?.tone;
+  const role = (fault === 'down' && isRoomy ? downText : fault) || ownRole;
   // A narrow column shows the role only if it is unusual.
   const showsRole = hasRole && (isRoomy || fault !== '' || chip?.tone !== 'calm');
   const isTooLong = showsRole && widthOf(role, SMALL) > width;
@@ -125,7 +141,7 @@ const NodeLabel = memo(function NodeLabel({
       <b>{id}</b>
       {hasRole && (
         <small
-          data-tone={fault === '' ? chip?.tone : undefined}
+          data-tone={fault === '' ? tone : undefined}
           style={isTooLong ? { maxWidth: width } : undefined}
         >
           {showsRole && role}

@@ -48,6 +48,13 @@ export function largestGroup(nodes: readonly NodeDescription[]): string {
   return largest;
 }
 
+/** The nodes that still act as leader, although another leads a higher term. */
+export function staleLeaders(members: readonly Member[]): string[] {
+  const leaders = members.filter(({ mode }) => mode?.id === 'leader');
+  const newest = Math.max(...leaders.map(({ epoch }) => epoch ?? 0));
+  return leaders.filter(({ epoch }) => epoch !== null && epoch < newest).map(({ id }) => id);
+}
+
 /** The leaders in words. Two leaders of different terms are both named. */
 export function describeLeaders(members: readonly Member[], epochLabel = 'term', leader = 'leader'): string {
   const leaders = members.filter(({ mode }) => mode?.id === 'leader');

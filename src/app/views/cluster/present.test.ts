@@ -9,13 +9,14 @@ import { PBFT_REPLICA } from '../../../nodes/pbft/kinds';
 import { params } from '../../../nodes/pbft/pbft-replica/params';
 import { summary } from '../../../nodes/pbft/pbft-replica/summary';
 import { randomOf } from '../../../nodes/raft/raft-server/testing/schedules';
-import type { Board, Election, ReplicatedLog } from '../../../nodes/display/view';
+import type { Board, Election, Membership, ReplicatedLog } from '../../../nodes/display/view';
 import { snapshotNode } from '../../../run/cards/summaries';
 import { valueText } from '../../../scenario/text/wording';
 import { runViewOf } from '../../../run/metrics/view';
 import { buildBoardTable } from '../../../drawing/views/board/layout';
 import { stallSecOf, withoutOldDecisions } from '../../../drawing/views/board/stall';
 import { isElecting, leaderOf, logsOf } from '../../../drawing/views/log-grid/logs';
+import { memberOf, staleLeaders } from './members';
 
 async function forEachMoment(
   labId: string,
@@ -80,4 +81,21 @@ it.each([
     return rows.some(({ edge }) => edge?.tone === 'good');
   };
   expect([1, 2, 3.5, 5, 15].map(hasDecisionAt)).toEqual([true, true, false, false, true]);
+});
+
+it('of two Paxos leaders, the one in the minority is stale', async () => {
+  const session = sessionOf((await openLab('paxos')).lab, {
+    inputs: ['2s partition s4,s5 | s1,s2,s3,c1,c2'],
+  });
+  const leadersAt = (sec: number): { all: number; stale: string[] } => {
+    session.advance(sec * 1e6);
+    const members = ['s1', 's2', 's3', 's4', 's5'].map((id) =>
+      memberOf(
+        snapshotNode<Membership>(session.sim, session.sim.node(id), { name: 'membership', ask: null }),
+      ),
+    );
+    return { all: members.filter(({ mode }) => mode?.id === 'leader').length, stale: staleLeaders(members) };
+  };
+  expect(leadersAt(1.9)).toEqual({ all: 1, stale: [] });
+  expect(leadersAt(5)).toEqual({ all: 2, stale: ['s4'] });
 });

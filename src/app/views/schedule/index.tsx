@@ -3,6 +3,7 @@
  */
 import type { CSSProperties } from 'react';
 import type { Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
+import { cssPercent } from '../../../drawing/text/format';
 import { counted } from '../../../scenario/text/wording';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useInvariantView } from '../cluster/use-invariant-view';
@@ -12,7 +13,6 @@ import {
   bracketsOf,
   policyLabelOf,
   OUTCOME_LABELS,
-  leaderSpans,
   describeDailyJobs,
 } from '../../../drawing/views/schedule/labels';
 
@@ -37,9 +37,11 @@ export function View() {
         </div>
         <div className={styles.row}>
           <span className={styles.name}>leader</span>
-          {leaderSpans(board).map((span, index) => (
-            <LeaderSpan key={index} {...span} />
-          ))}
+          <div className={styles.leaders}>
+            {board.leaders.map((span, index) => (
+              <LeaderSpan key={index} {...span} minutes={minutes.length} />
+            ))}
+          </div>
         </div>
         {rows
           .filter(({ cells }) => cells.some(Boolean))
@@ -67,15 +69,21 @@ export function View() {
   );
 }
 
-function LeaderSpan({ leader, length }: { leader: string; length: number }) {
-  const props = { className: styles.leaderSpan, style: { gridColumn: `span ${length}` } };
+function LeaderSpan({
+  leader,
+  from,
+  length,
+  minutes,
+}: Schedule['picture']['leaders'][number] & { minutes: number }) {
+  const style = { left: cssPercent(from, minutes), width: `calc(${cssPercent(length, minutes)} - 2px)` };
+  const props = { className: styles.leaderSpan, style };
   return leader === '' ? (
     <span {...props} data-nobody>
       {length > 2 && 'no leader'}
     </span>
   ) : (
     <button type="button" {...props} {...nodeButtonProps(leader)}>
-      {leader}
+      <span className={length < 0.6 ? 'visually-hidden' : undefined}>{leader}</span>
       {length > 2 && <span className={styles.wideText}>’s lease</span>}
     </button>
   );

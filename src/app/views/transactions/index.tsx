@@ -28,6 +28,7 @@ import {
 } from '../../../drawing/views/transactions/board';
 import { arrowOf, drawLifelines } from '../../../drawing/views/transactions/lifelines';
 import { nextListing, withoutOldTrips, type Listing } from './listing';
+import { NoTrip } from './no-trip';
 import styles from './transactions.module.css';
 import { roundsOf, chooseTransaction } from '../../../drawing/views/transactions/trip';
 
@@ -117,6 +118,7 @@ function TransactionBoard({ board: present, followed }: { board: Board; followed
           <svg aria-hidden="true">
             {size && trip && <Drawing marks={drawLifelines(board, trip, size, gutterWidth)} />}
           </svg>
+          {!trip && <NoTrip coordinator={nodes[0].id} />}
           <ol className="visually-hidden" aria-label="Messages">
             {(trip ? roundsOf(board, trip) : [])
               .flatMap(({ hops }) => hops.map((hop) => describeArrow(arrowOf(hop, hasPreCommit))))
@@ -136,7 +138,7 @@ function TransactionBoard({ board: present, followed }: { board: Board; followed
             data-next={id === followed.nextNode || undefined}
           >
             <span className="visually-hidden">{id}: </span>
-            {trip && (trip.cells[i]?.says || '–')}
+            {trip ? trip.cells[i]?.says || '–' : 'no trip'}
           </span>
         ))}
         <b className={styles.locks} data-bad={isBlocked || undefined}>

@@ -21,17 +21,6 @@ export const OUTCOME_LABELS: Readonly<
   active: { says: 'launched, and not yet done', word: 'active', sign: '•' },
 };
 
-/** The minutes up to now, merged into spans with the same leader. */
-export function leaderSpans({ minutes, now }: Schedule['picture']): { leader: string; length: number }[] {
-  const spans: { leader: string; length: number }[] = [];
-  for (const { leader } of minutes.slice(0, now + 1)) {
-    const last = spans.at(-1);
-    if (last?.leader === leader) last.length++;
-    else spans.push({ leader, length: 1 });
-  }
-  return spans;
-}
-
 const RUN_COUNT_PHRASES = ['has not run', 'has run once', 'has run twice'];
 
 /** How often each daily job that was due has run. */

@@ -6,7 +6,7 @@ import { cellOf, type Entry } from '../../widgets/log/cell';
 import { text, type Mark } from '../../widgets/marks';
 import { fitText } from '../../widgets/text';
 import { polyline, sentenceMarks, type ViewStill } from '../../stills/part';
-import { bracketsOf, policyLabelOf, OUTCOME_LABELS, leaderSpans } from './labels';
+import { bracketsOf, policyLabelOf, OUTCOME_LABELS } from './labels';
 
 const CELL_STYLES: Readonly<Record<Fate, Entry['state']>> = {
   ahead: 'due',
@@ -64,14 +64,10 @@ export const scheduleStill: ViewStill = (snapshot, width) => {
   });
   const rowLabelMark = (label: string, row: number): Mark =>
     text(label, { x: 0, y: (row + 0.5) * ROW_PITCH_PX - 3 }, NAME_STYLE);
-  let column = 0;
-  const leaderMarks = leaderSpans(board).flatMap(({ leader, length }) => {
+  const leaderMarks = board.leaders.flatMap(({ leader, from, length }) => {
+    if (length * columnPitch < 4) return [];
     const wordings = leader === '' ? ['no leader', 'none'] : [`${leader}’s lease`, leader];
-    return cellMarks(
-      leader === '' ? 'gap' : 'fresh',
-      wordings,
-      cellBox((column += length) - length, 0, length),
-    );
+    return cellMarks(leader === '' ? 'gap' : 'fresh', wordings, cellBox(from, 0, length));
   });
   const times = board.minutes.flatMap(({ time }, i) =>
     /[05]$/.test(time)

@@ -11,8 +11,8 @@ export interface Round {
   hops: readonly Hop[];
 }
 
-/** The typical outcome is that of the majority of this many recent transactions. */
-const RECENT_COUNT = 7;
+/** Aborts are typical when there are so many among so many recent transactions. */
+const RECENT = { count: 7, aborts: 2 };
 
 /**
  * A transaction that a fault has affected, or else the newest one with the typical outcome. Of several affected ones it
@@ -34,10 +34,10 @@ export function chooseTransaction(board: Board, isSlowMotion = false): Transacti
     trip.cells.every(({ standing }) => ['none', 'committed', 'aborted'].includes(standing)) &&
     hopsOf(trip).every(({ fate }) => fate !== 'on-its-way');
   const inProgress = isSlowMotion ? trips.findLast((trip) => !isOver(trip)) : undefined;
-  const recent = trips.filter(isOver).slice(0, RECENT_COUNT);
+  const recent = trips.filter(isOver).slice(0, RECENT.count);
   const committed = recent.filter((trip) => outcomeOf(trip) === 'all booked');
-  const typical =
-    2 * committed.length >= recent.length ? committed : recent.filter((trip) => !committed.includes(trip));
+  const aborted = recent.filter((trip) => !committed.includes(trip));
+  const typical = aborted.length >= RECENT.aborts || committed.length === 0 ? aborted : committed;
   return inProgress ?? typical.at(0) ?? trips.at(-1);
 }
 

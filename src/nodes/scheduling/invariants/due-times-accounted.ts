@@ -21,7 +21,7 @@ export const invariant = defineInvariant<Accounts>({
     catchUp: 'latest',
     forbidsOverlap: false,
     underWay: 0,
-    leaders: new Map<number, string>(),
+    leaders: [],
     seen: new Map<number, number>(),
     trail: createTrail(),
   }),

@@ -39,8 +39,8 @@ export interface Accounts {
   forbidsOverlap: boolean;
   /** The awaited runs that are noted as launched. */
   underWay: number;
-  /** The scheduler that led in each of the newest minutes. */
-  leaders: Map<number, string>;
+  /** The newest changes of the leader, the oldest first. An empty name stands for nobody. */
+  leaders: { leader: string; sinceUs: number }[];
   /** By index of a node: the number of its newest note or effect. */
   seen: Map<number, number>;
   broken: string;
@@ -189,14 +189,14 @@ export function readAccounts(all: Accounts, world: SeenWorld, changed: readonly 
   }
   checkQueues(all, world);
   all.nowUs = world.nowUs;
-  const minute = Math.floor(world.nowUs / US_PER_S);
-  if (world.nowUs % US_PER_S > US_PER_S / 2 && all.leaders.get(minute)) return;
   const leader = world.nodes.find((node) => node.pauses === 0 && stateOf(node, SCHEDULER)?.lanes);
   // A scheduler that cannot read the job store launches nothing, but it holds the lease all the same.
   const holder = world.nodes.find(
     (node) => node.up && node.pauses === 0 && stateOf(node, SCHEDULER)?.leasing.lease.mode === 'holding',
   );
-  keep(all.leaders, minute, (leader ?? holder)?.id ?? '');
+  const id = (leader ?? holder)?.id ?? '';
+  if (all.leaders.at(-1)?.leader !== id)
+    all.leaders = [...all.leaders.slice(-KEPT), { leader: id, sinceUs: world.nowUs }];
   if (!leader) return;
   all.catchUp = leader.params.catchUp as CatchUp;
   all.forbidsOverlap = leader.params.overlap === 'forbid' && leader.params.randomNames !== true;

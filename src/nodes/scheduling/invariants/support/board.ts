@@ -95,6 +95,7 @@ export function drawBoard({
   const now = start + Math.floor(nowUs / US_PER_S);
   const first = Math.max(start + 1, now + AHEAD + 1 - MINUTES);
   const instants = Array.from({ length: MINUTES }, (_, index) => first + index);
+  const columnOf = (us: number): number => start + us / US_PER_S - first;
   const rows = new Map<string, Account[]>();
   for (const account of jobs.values()) {
     const name = account.job.group ?? account.job.name;
@@ -108,9 +109,13 @@ export function drawBoard({
     now: now - first,
     minutes: instants.map((instant) => ({
       time: timeText(localAt(instant)),
-      leader: leaders.get(instant - start) ?? '',
       isAfterChange: localAt(instant) !== localAt(instant - 1) + 1,
     })),
+    leaders: leaders.flatMap(({ leader, sinceUs }, i) => {
+      const from = Math.max(0, columnOf(sinceUs));
+      const length = columnOf(leaders.at(i + 1)?.sinceUs ?? nowUs) - from;
+      return length > 0 ? { leader, from, length } : [];
+    }),
     rows: [...rows].map(([name, accounts]) => rowOf(name, accounts, instants, now, forbidsOverlap)),
   };
 }
