@@ -83,9 +83,9 @@ it.each([
   expect([1, 2, 3.5, 5, 15].map(hasDecisionAt)).toEqual([true, true, false, false, true]);
 });
 
-it('of two Paxos leaders, the one in the minority is stale', async () => {
+it('of two Paxos leaders without traffic, the one in the minority is stale', async () => {
   const session = sessionOf((await openLab('paxos')).lab, {
-    inputs: ['2s partition s4,s5 | s1,s2,s3,c1,c2'],
+    inputs: ['1s crash c1', '1s crash c2', '2s partition s4,s5 | s1,s2,s3'],
   });
   const leadersAt = (sec: number): { all: number; stale: string[] } => {
     session.advance(sec * 1e6);

@@ -118,7 +118,7 @@ function TransactionBoard({ board: present, followed }: { board: Board; followed
           <svg aria-hidden="true">
             {size && trip && <Drawing marks={drawLifelines(board, trip, size, gutterWidth)} />}
           </svg>
-          {!trip && <NoTrip coordinator={nodes[0].id} />}
+          {!trip && <NoTrip coordinator={nodes.at(0)?.id ?? ''} />}
           <ol className="visually-hidden" aria-label="Messages">
             {(trip ? roundsOf(board, trip) : [])
               .flatMap(({ hops }) => hops.map((hop) => describeArrow(arrowOf(hop, hasPreCommit))))

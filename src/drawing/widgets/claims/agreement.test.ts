@@ -39,8 +39,8 @@ it('counts missed runs only while all of them are in view', async () => {
 });
 
 it('names the holder of the lease while it cannot reach the job store', async () => {
-  const { minutes, now } = await scheduleAt(16, ['4s isolate job-store', '4s crash s1']);
-  expect(minutes[now].leader).toMatch(/^s[23]$/);
+  const { leaders } = await scheduleAt(16, ['4s isolate job-store', '4s crash s1']);
+  expect(leaders.at(-1)?.leader).toMatch(/^s[23]$/);
 });
 
 it('does not count lost orders when earlier ones are out of view', async () => {
