@@ -17,12 +17,20 @@ import { detailsAt, detailsRequestOf } from './testing/look';
 const SEEDS = isLong ? [1, 2, 3] : [1];
 const CALM_SEC = 2;
 const STEP_US = 100_000;
-/** Its errors come with status 200, so the counters cannot tell them from successes. */
-const HIDES_ERRORS = 'api-design/always-200';
 const SUCCESSES = ['completed', 'fallback'];
 const OUTCOMES = ['success', 'failure'] as const;
 
 type Outcome = (typeof OUTCOMES)[number];
+
+/** By the start of a variant's name, what its cards may show although no client's request has ended that way. */
+const EXCEPTIONS: Readonly<Record<string, readonly Outcome[]>> = {
+  // Its errors come with status 200, so the counters cannot tell them from successes.
+  'api-design/always-200': OUTCOMES,
+  // A tail sampler keeps a failed trace only after a wait, so its newest trace is that much older than the request.
+  'observability/tail-sampling': ['failure'],
+  // The phone shows the work of the consumers, which go on with the log when the producers have stopped.
+  'partitioned-log/': ['success'],
+};
 
 await loadAllParts();
 
@@ -120,6 +128,9 @@ it.each(everyNth(await variantRuns(), 12))(
   '$name: no example is over, none succeeds in an outage, and none fails after a recovery',
   async (run) => {
     const { pace } = run.lab.scenario;
+    const allowed = Object.entries(EXCEPTIONS).flatMap(([name, some]) =>
+      run.name.startsWith(name) ? some : [],
+    );
     const flaws: string[] = [];
     for (const seed of SEEDS) {
       const { knobs, inputs, moments } = trialOf(run, seed);
@@ -131,7 +142,7 @@ it.each(everyNth(await variantRuns(), 12))(
         const { cards, arrows } = await detailsAt(session, request, { example, isFreePlay: true });
         const moment = `seed ${seed}, ${inputs.join('; ')}, at ${session.playheadUs / US_PER_S} s`;
         const judge = (name: string, shown: readonly Outcome[]): void => {
-          for (const one of run.name === HIDES_ERRORS ? [] : absent)
+          for (const one of absent.filter((outcome) => !allowed.includes(outcome)))
             if (shown.includes(one)) flaws.push(`${moment}: ${name} shows a ${one}`);
         };
         for (const [id, card] of Object.entries(cards)) {

@@ -86,20 +86,30 @@ function unservedOf(session: Session, draft: Draft): Sent | undefined {
   return unservedRequest({ ...draft.seen, followed: undefined }, own.length > 0 ? own : clients);
 }
 
-/** Whether all requests in the card's rows have succeeded, although none does now. */
-function isOutdated(session: Session, draft: Draft): boolean {
-  const rows = draft.detail.widgets.flatMap((widget) =>
-    widget.is === 'attempts' && widget.form === 'parts' ? widget.rows : [],
-  );
-  const haveSucceeded = rows.length > 0 && rows.every((row) => row.untilUs !== undefined && !row.hasFailed);
-  return haveSucceeded && unservedOf(session, draft) !== undefined;
+/** Drops the rows that contradict the present: successes while none succeeds, and old failures above a newer row. */
+function withPresentRows(session: Session, draft: Draft): Draft {
+  const { seen, detail } = draft;
+  const widgets = detail.widgets.map((widget) => {
+    if (widget.is !== 'attempts' || widget.form !== 'parts' || widget.rows.length === 0) return widget;
+    const isUnserved = unservedOf(session, draft) !== undefined;
+    const rows = widget.rows.filter((row) => {
+      if (row.untilUs === undefined) return true;
+      if (!row.hasFailed) return !isUnserved;
+      return row === widget.rows.at(-1) || seen.nowUs - row.untilUs < PRESENT_SEC * seen.secondUs;
+    });
+    return rows.length > 0 ? { ...widget, rows } : undefined;
+  });
+  return widgets.every((one) => one !== undefined)
+    ? { ...draft, detail: { ...detail, widgets } }
+    : withoutExample(session, draft);
 }
 
 /** While nothing succeeds, a phone shows a request that waits or fails. */
 function withUnserved(session: Session, draft: Draft): Draft | undefined {
   const { detail } = draft;
   const phone = detail.widgets.find((widget) => widget.is === 'screen');
-  const isGoodNews = phone?.verdict?.stress === 'calm' && detail.period?.untilUs !== undefined;
+  const isUnderWay = detail.period !== undefined && detail.period.untilUs === undefined;
+  const isGoodNews = phone?.verdict?.stress === 'calm' && !isUnderWay;
   if (!phone || !(isOver(draft) || isGoodNews)) return undefined;
   const sent = unservedOf(session, draft);
   return sent && withRequest(session, draft, sent);
@@ -151,11 +161,11 @@ export function withPresentExamples(
   const chosen = drafts.map((draft) => {
     const unserved = withUnserved(session, draft);
     if (unserved && !isOver(unserved)) return unserved;
-    if (!isOver(draft)) return isOutdated(session, draft) ? withoutExample(session, draft) : draft;
+    if (!isOver(draft)) return withPresentRows(session, draft);
     present ??= presentOf(draft.seen);
     const fresh = redraw(draft.id, { ...draft.seen, ...present }) ?? draft;
     if (isOver(fresh) || fresh.detail.widgets.length === 0) return withoutExample(session, draft);
-    return fresh.detail.period && !isOutdated(session, fresh) ? fresh : withoutExample(session, fresh);
+    return fresh.detail.period ? withPresentRows(session, fresh) : withoutExample(session, fresh);
   });
   const abandoned = drafts.flatMap(({ detail: { widgets, period } }, i) =>
     period && widgets.some(({ is }) => is === 'screen') && chosen[i].detail.period?.fromUs !== period.fromUs
