@@ -40,7 +40,7 @@ test('a variant opens at its address, and is compared with the others @long', as
   await tab.isAlive();
   await tab.click('Let the bot flood');
   // An immediate second click on the main button would be a double click, which it ignores.
-  await tab.shows(/requests from bot (fail|have been rejected)/i);
+  await tab.shows(/requests from bot (fail|were rejected)/i);
   await tab.click('Compare all');
   await tab.shows('Mean and range of 5 seeds');
   await tab.shows('Your faults');

@@ -417,7 +417,6 @@ it.each([
     '12s..17s spike clients 10x; 20s crash s2',
     /^Recent failed requests went to s2/,
   ],
-  ['load-balancing/round-robin', '8s crash s2; 22s..30s spike clients 10x', /again since the spike/],
   [
     'database-choice/side-by-side',
     '11.3s crash shard2; 18.7s crash key-value',

@@ -160,7 +160,8 @@ it.each(everyNth(testedLabs, 4, 1).map(({ id }) => id))(
       const errors = chartedErrors(session, scope.victims, 2 * US_PER_S);
       expect(text).toMatch(/^The spike [^.]* has ended\. ./);
       // Only a cause may take the place of the count, in a text that is too long for both.
-      const isUncounted = facts.some(isCause) && /\. Requests (from [^.]* )?have been \w+/.test(text);
+      const isUncounted =
+        facts.some(isCause) && /\. Requests (from [^.]* )?(failed|timed out|were \w+)/.test(text);
       const tellsHarm = facts.flatMap(harmCountOf).some((words) => text.includes(words));
       if (errors > 0 && !isUncounted) expect(text).toContain(countWords(errors, 'request'));
       if (errors === 0 && narration.tone !== 'bad' && !tellsHarm)

@@ -47,7 +47,8 @@ export function withoutBroker({ gone, nodes }: DowntimeContext): string | null {
   const controller = nodes.find(({ id }) => id === gone.params.controller);
   const partitions = (controller && diskOf(controller, LOG_CONTROLLER)?.map.partitions) ?? [];
   const led = partitions.flatMap(({ leader }, i) => (leader === gone.id ? [`p${i}`] : []));
-  if (led.length > 0) return `nobody can write or read ${listed(led)} until another broker takes over`;
+  if (led.length > 0)
+    return `nobody can write or read ${listed(led)}${controller?.up ? ' until another broker takes over' : ''}`;
   const heirs = partitions.filter(({ replicas }) => replicas[0] === gone.id).map(({ leader }) => leader);
   if (heirs.length === 0 || heirs.includes('')) return null;
   return `${linked([...new Set(heirs)])} had replicas of its partitions and took them over. Until then they were unavailable`;

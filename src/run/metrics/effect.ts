@@ -55,16 +55,24 @@ export function effectData(
     const statuses = effect.outcome === 'failed' ? ERROR_REASONS : [effect.outcome];
     return runningTotal(run, endCounters(sources, statuses), sinceUs, range);
   }
-  // In a lab with queues the charts have the latency of jobs, and the narration that of requests.
-  const ofRequests = (spans: readonly Signals[]): readonly Signals[] =>
-    scope.waits ? signalsIn(run, { ...scope, waits: undefined }, spans) : spans;
   const { signal } = effect;
-  const points = ofRequests(charted.windows)
-    .filter(({ toUs }) => signal === 'inFlight' || signal === 'waitingMs' || toUs <= run.playheadUs)
-    .flatMap((window) => [Math.min(window.toUs, run.playheadUs), window[signal]]);
-  // The others are read at the playhead, and not at the end of the window.
-  const now = signal === 'p50Ms' || signal === 'p99Ms' ? ofRequests([charted.now])[0] : charted.now;
-  return { sinceUs, points, value: now[signal] };
+  const { windows, now } = charted;
+  // In a lab with queues the charts have the latency of jobs, and the narration that of requests.
+  const requestScope = { ...scope, waits: undefined };
+  if (signal === 'inFlight' || signal === 'waitingMs') {
+    const points = (scope.waits ? signalsIn(run, requestScope, windows) : windows).flatMap((window) => [
+      Math.min(window.toUs, run.playheadUs),
+      window[signal],
+    ]);
+    return { sinceUs, points, value: now[signal] };
+  }
+  // Each point covers as long a period as the large number, so that the line ends at that number.
+  const periods = windows
+    .filter(({ toUs }) => toUs < now.toUs)
+    .map(({ toUs }) => ({ fromUs: Math.max(0, toUs - (now.toUs - now.fromUs)), toUs }));
+  const signals = signalsIn(run, requestScope, [...periods, now]);
+  const points = signals.flatMap((period) => [period.toUs, period[signal]]);
+  return { sinceUs, points, value: signals[periods.length][signal] };
 }
 
 /** The growth of the counters plus the level of the gauges. A run that is compared may lack some of them. */

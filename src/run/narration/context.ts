@@ -56,7 +56,8 @@ export function baselineBefore({ branch, marks }: Session, us: number): Span {
   return clips.reduceRight((span, clip) => {
     const { action, target, atUs } = clip.input;
     const isOff = action === 'traffic' && target === 'off';
-    const isFault = isFaultName(action) && atUs >= setUs + MIN_BASELINE_US;
+    // Even a short baseline is better than the load of a spike.
+    const isFault = isFaultName(action) && atUs >= setUs + (action === 'spike' ? 0 : MIN_BASELINE_US);
     const endUs = isOff
       ? switches.at(switches.indexOf(clip) + 1)?.input.atUs
       : (clip.endsAtUs ?? Infinity) + RECOVERY_US;

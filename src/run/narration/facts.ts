@@ -19,8 +19,8 @@ export interface Errors extends Total {
   reason: ErrorReason;
   ownReason: ErrorReason;
   quietUs: number;
-  /** Requests failed in the last seconds before the action began. */
-  precedeAction: boolean;
+  /** Only successes have followed for a while, in each class of requests. That is less than a proof of recovery. */
+  haveStopped: boolean;
   /** They are as frequent as in the baseline. */
   isUsual: boolean;
 }

@@ -78,6 +78,8 @@ export function narrateWithFacts(
   const measured = action ? measureFacts(context) : request ? measureAftermath(context) : [];
   const chosen = chooseFacts(measured.filter((fact) => !readsAsSuccess(fact, rejection, outcome)));
   const { facts, parts, brief } = tellFacts(context, frame, chosen, [...measured, ...measureWaits(context)]);
+  // A chart of a protocol's events is cryptic without their sentence.
+  const untold = measured.filter(({ kind }) => kind !== 'protocolEvent');
   const narration: Narration = {
     parts,
     brief,
@@ -85,7 +87,7 @@ export function narrateWithFacts(
     example: measured.flatMap((fact) => ('cause' in fact ? (fact.cause?.example ?? []) : [])).at(0),
     effect:
       firstEffect(chosen, measured, context.startUs) ??
-      firstEffect(byRank([...measured, ...measureLingering(context)]), [], context.startUs),
+      firstEffect(byRank([...untold, ...measureLingering(context)]), [], context.startUs),
     ...(measured.some(({ kind }) => kind === 'outage' || kind === 'errors') && {
       failing: isOver(context) ? 'afterFault' : 'duringFault',
     }),

@@ -41,8 +41,8 @@ export interface BriefSentence {
   parts: NarrationPart[];
   /** It may stay until it has been read, as one in the past tense. Any other holds only while the narration has it. */
   mayStay?: boolean;
-  /** It says that something goes on, so it stays only for its own reading time once other words take over. */
-  isOngoing?: boolean;
+  /** It says that harm has stopped, so it takes over at once from words that suggest the opposite. */
+  isUrgent?: boolean;
   /** For an action: it harms no node, so what was said of nodes holds after it. */
   isOnlyLoad?: boolean;
   /** For a recent violation: the number of its event. */

@@ -56,7 +56,7 @@ const CLAUSES = {
   errors: '{me} responds with errors',
   failingOperations: '{me} responds with errors, as its operations say',
   refuses: '{me} does not accept {them}',
-  leftover: '{they} were already in flight during the {what}',
+  leftover: '{they} were sent before the {what} ended',
   lostEarlier: '{they} were sent during the fault, and never answered',
   openBreaker: 'the circuit breaker of {me} rejects {them}, because too many calls failed or were slow',
   sentToDown: '{they} went to {it}, which {is} down',

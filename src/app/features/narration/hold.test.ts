@@ -64,11 +64,10 @@ it('leaves no gap before a cause while other words for its harm settle', () => {
   ]);
 });
 
-it('turns to the past tense as soon as errors have stopped', () => {
-  const ongoing = { ...event('Requests have been timing out.'), isOngoing: true };
-  expect(play({ 0: narration([ongoing]), 2_500: narration([event('Requests timed out.')]) })[2_500]).toBe(
-    'db crashed. Requests timed out.',
-  );
+it('says at once that errors have stopped, although the words on them are still unread', () => {
+  const ongoing = narration([event('Requests timed out.')]);
+  const stopped = { ...claim('Requests timed out, but later ones succeeded.'), isUrgent: true };
+  expect(play({ 0: ongoing, 1_500: narration([stopped]) })[1_500]).toBe(`db crashed. ${textOf(stopped)}`);
 });
 
 it('does not let a fact blink that lapses for a moment', () => {

@@ -19,7 +19,6 @@ type Brief = NonNullable<Narration['brief']>;
 interface ShownSentence extends PlacedSentence {
   /** Until when it stays, if it is true but no longer in the narration. */
   readAtMs: number;
-  shownAtMs: number;
 }
 
 interface Shown {
@@ -54,20 +53,6 @@ function hasRoom(sentences: readonly PlacedSentence[]): boolean {
 /** A sentence that may have to leave at once first lasts about as long as it takes to read. */
 function settleMsOf(one: PlacedSentence): number {
   return one.mayStay ? SETTLE_MS : Math.min(Math.max(readingMs(one), SETTLE_MS), MAX_SETTLE_MS);
-}
-
-/** How long a sentence waits, from `sinceMs` on, to settle and for the one in its place to be read. */
-function waitMsOf(
-  next: PlacedSentence,
-  staying: ShownSentence | undefined,
-  settleMs: number,
-  sinceMs: number,
-): number {
-  const readAtMs = staying?.isOngoing ? staying.shownAtMs + readingMs(staying) : (staying?.readAtMs ?? 0);
-  return Math.max(
-    staying?.isOngoing && staying.place === next.place && next.mayStay ? 0 : settleMs,
-    Math.min(readAtMs - sinceMs, MAX_WAIT_MS),
-  );
 }
 
 /**
@@ -109,13 +94,15 @@ export function holdNarration(
     // A sentence in a new place would push out those that are only left to be read.
     const inTheWay =
       before || hasRoom([...sentences, next]) ? staying : sentences.findLast((one) => !findSame(wanted, one));
-    const waitMs = waitMsOf(next, inTheWay, settleMs, sinceMsOf(next));
+    const waitMs = Math.max(settleMs, Math.min((inTheWay?.readAtMs ?? 0) - sinceMsOf(next), MAX_WAIT_MS));
     const isViolation = next.violation !== undefined && next.violation !== before?.violation;
-    if (nowMs - sinceMsOf(next) < waitMs && !isViolation) waiting.push(next);
+    const isUrgent =
+      isViolation || (next.isUrgent === true && staying?.mayStay === true && !staying.isUrgent);
+    if (nowMs - sinceMsOf(next) < waitMs && !isUrgent) waiting.push(next);
     else {
       sentences = sentences.filter((one) => !isReplaced(one));
       const readFromMs = Math.max(nowMs, ...sentences.map(({ readAtMs }) => readAtMs));
-      sentences.push({ ...next, shownAtMs: nowMs, readAtMs: readFromMs + readingMs(next) });
+      sentences.push({ ...next, readAtMs: readFromMs + readingMs(next) });
     }
   }
   const fits = hasRoom(sentences);
@@ -155,7 +142,7 @@ function stillTrue(
     const same = findSame(sentences, one);
     // A fact that lapses for a moment does not blink.
     const readAtMs = Math.max(one.readAtMs, index === 0 ? 0 : nowMs + SETTLE_MS);
-    if (same) return { ...same, shownAtMs: one.shownAtMs, readAtMs };
+    if (same) return { ...same, readAtMs };
     // When a fault ends by itself, what was said of its nodes may have become false.
     const isOutdated = hasFaultEnded && index > 0 && one.parts.some(({ link }) => link && 'node' in link);
     return alsoTrue.some((text) => implies(text, textOf(one))) || (one.mayStay && !isOutdated) ? one : [];

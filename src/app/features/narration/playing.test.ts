@@ -142,13 +142,17 @@ function runningNumbers(frames: readonly Frame[]): string[] {
 
 /**
  * The sentences that left the screen, unless the user's next action replaced them. Those that appear together are read
- * one after the other.
+ * one after the other. One that only gains a clause has not left.
  */
 function replacedSentences(frames: readonly Frame[]): { text: string; isCutShort: boolean }[] {
   return frames.flatMap(({ ms, sentences }, i) => {
     const added = sentences.filter((text) => !frames[i - 1]?.sentences.includes(text));
     return added.flatMap((text, at) => {
-      const end = frames.slice(i).find((frame) => !frame.sentences.includes(text));
+      const end = frames
+        .slice(i)
+        .find(
+          (frame) => !frame.sentences.some((one) => one === text || one.startsWith(`${text.slice(0, -1)}, `)),
+        );
       const needsMs = (1_000 * wordsIn(added.slice(0, at + 1).join(' '))) / WORDS_PER_SEC;
       return end && !end.hasAction ? { text, isCutShort: end.ms - ms < needsMs } : [];
     });

@@ -9,7 +9,10 @@ import { kind } from './index';
 
 /** The stall behind a holder that cannot release its lock. An owner is a client's id, `#`, and a number. */
 function whileGone({ gone, nodes }: DowntimeContext): string | null {
-  const locks = nodes.flatMap((node) => [...(diskOf(node, LOCK_SERVICE)?.locks.values() ?? [])]);
+  // A server that is down does not delete the locks that expire.
+  const locks = nodes
+    .filter(({ up }) => up)
+    .flatMap((node) => [...(diskOf(node, LOCK_SERVICE)?.locks.values() ?? [])]);
   if (locks.some(({ owner }) => owner.startsWith(`${gone.id}#`)))
     return 'it still holds the lock, so the others wait until its lease expires';
   const isRestUp = nodes.every((node) => node.up || node.id === gone.id);

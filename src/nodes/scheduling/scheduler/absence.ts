@@ -25,6 +25,8 @@ export function whileGone(absence: DowntimeContext): string | null {
   if (others.length === 0) return 'no other scheduler runs, so no job is launched';
   const leader = others.find(({ mode }) => mode === 'holding');
   if (leader === undefined) {
+    // The others may be waiting for the lock service instead.
+    if (nodes.some(({ id, up }) => id === gone.params.locks && !up)) return null;
     const stale = countAt(absence, RESULT_STORAGE, 'staleReads') > 0 ? ', and users read stale results' : '';
     return `no other scheduler can become leader until its lease expires. No job is launched${stale}`;
   }

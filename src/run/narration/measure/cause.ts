@@ -116,10 +116,10 @@ export function measureCause(
   const failsAnyway = fact.kind === 'outage' && !fact.isNew && context.action.alsoOpen.length > 0;
   if (failsAnyway && isSpike(context.action.input) && ['busy', 'queued'].includes(found.reason)) return null;
   const isPast = ['idle', 'unproven', 'errorsStopped'].includes(fact.kind);
-  const wasFull =
-    CROWDING.includes(found.reason) &&
-    affected.outcome === 'failed' &&
-    (isPast || (fact.requests.errors?.quietUs ?? 0) >= US_PER_S);
+  const isQuiet = isPast || (fact.requests.errors?.quietUs ?? 0) >= US_PER_S;
+  // A latency is that of requests which have ended, so it outlasts the queue that a spike has left.
+  const isAfterLoad = fact.kind === 'latency' && context.action.healedUs !== null;
+  const wasFull = CROWDING.includes(found.reason) && (affected.outcome === 'failed' ? isQuiet : isAfterLoad);
   const { errors } = fact.requests;
   const isUnnamed = found.reason === 'unreachable' && !context.visibility.isDrawn(found.part);
   const cause: ToldCause = {

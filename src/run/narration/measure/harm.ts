@@ -163,12 +163,19 @@ export function measureHarm(context: NarrationContext): Extract<Fact, { amount: 
     harm.stays ? null : `${harm.metric} ${harm.many} ${isGauge && !harm.isShared ? owner?.id : ''}`,
   ).flatMap((sources) => {
     const fact = measureSources(context, sources);
-    return fact && 'amount' in fact ? { fact, kind: sources[0].owner?.kind } : [];
+    const [{ owner }] = sources;
+    return fact && 'amount' in fact ? { fact, owner, kind: owner?.kind } : [];
   });
+  // Work moves between the backlogs of a node. The one from before the action stays, and so does its chart.
+  const olderBacklogs = measured.filter(({ fact: { amount } }) => amount.harm.isBacklog && !amount.isNew);
+  const candidates = measured.filter(
+    ({ fact: { amount }, owner }) =>
+      !(amount.harm.isBacklog && amount.isNew && olderBacklogs.some((one) => one.owner === owner)),
+  );
   // A kind declares its worst harm first. The square root makes metrics of different sizes comparable.
-  const worst = measured.filter(
+  const worst = candidates.filter(
     ({ fact, kind }) =>
-      measured.find((one) => one.kind === kind && one.fact.kind === fact.kind)?.fact.amount.harm ===
+      candidates.find((one) => one.kind === kind && one.fact.kind === fact.kind)?.fact.amount.harm ===
       fact.amount.harm,
   );
   const excess = ({ count, usual }: Amount): number => (count - usual) / Math.sqrt(usual + 1);

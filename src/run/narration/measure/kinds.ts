@@ -4,6 +4,7 @@ import { localTimeUs } from '../../../kernel/node/lifecycle';
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { SimNode } from '../../../kernel/world';
 import { displayOf } from '../../../nodes/display/index';
+import { signalSourcesOf } from '../../metrics/scope';
 import { isRunning, makesUnavailable, nodesIn, type NarrationContext } from '../context';
 import type { Fact } from '../facts';
 import type { NarrationPart } from '../narration';
@@ -17,7 +18,7 @@ const IN_TRANSIT_US = US_PER_S / 2;
 
 /**
  * Whether the kinds' sentences apply. They assume a system that works but for the newest fault. Beside other faults
- * that holds only if those took whole nodes out, which kinds can see, and requests still succeeded.
+ * that holds only if those took whole nodes out, which kinds can see, and the charted requests still succeeded.
  */
 function mayAskKinds(context: NarrationContext): boolean {
   const { input, healedUs, alsoOpen } = context.action;
@@ -25,9 +26,11 @@ function mayAskKinds(context: NarrationContext): boolean {
   if (context.followsRejection || healedUs !== null || !makesUnavailable(input)) return false;
   if (!alsoOpen.every((one) => makesUnavailable(one) || one.action === 'spike')) return false;
   const fromUs = Math.max(input.atUs - SERVING_US, ...alsoOpen.map(({ atUs }) => atUs + IN_TRANSIT_US));
+  const { model } = context.session;
+  const charted = signalSourcesOf(model, context.charts.scope).nodes.map((index) => model.nodes[index].id);
   return (
     fromUs < input.atUs &&
-    context.sources.some(({ id }) => context.count(`${id}.requests.completed`, fromUs, input.atUs) > 0)
+    charted.some((id) => context.count(`${id}.requests.completed`, fromUs, input.atUs) > 0)
   );
 }
 

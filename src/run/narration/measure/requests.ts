@@ -1,5 +1,4 @@
 /** Measures what clients observe, with the signals of the charts: the same clients, windows and counts. */
-import { lastCountUs } from '../../../kernel/metrics/readings';
 import { takesDown } from '../../../kernel/shared/input';
 import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import { gridAt, windowStart, type SignalScope } from '../../../scenario/lab/signals';
@@ -12,20 +11,18 @@ import {
   signalsIn,
   signalsNow,
   storedWindows,
-  type ErrorReason,
   type Signals,
 } from '../../metrics/signals';
 import { isRunning, type NarrationContext } from '../context';
 import type { Fact, RequestFact, Requests } from '../facts';
 import { affectedNodes } from '../group-faults';
 import { isSpike } from '../spike';
+import { isPendingIn, lastEndUs, measureErrors, QUIET_US } from './errors';
 import { goneTarget } from './kinds';
 import { judgeClasses } from './recovery';
 
 /** No response is expected sooner than this, however fast the baseline was. */
 const MIN_EXPECTED_MS = 200;
-/** Errors have stopped after this long without any, once the charts' window has none either. */
-const QUIET_US = 2 * US_PER_S;
 /** With fewer requests per second, a window's throughput is mostly noise. */
 const MIN_STEADY_RATE = 10;
 const MAX_WINDOWS = 30;
@@ -90,64 +87,29 @@ function clientsOf(context: NarrationContext, victims?: readonly string[]): Clie
     now,
     baseline,
     expectedMs,
-    errors: measureErrors(context, sources, now, baseline),
   };
   return {
     context,
     scope,
     sources,
-    requests,
+    requests: { ...requests, errors: measureErrors(context, sources, requests) },
     previous: windowBefore(now.toUs - grid.windowUs),
     beforeAction,
   };
 }
 
-function measureErrors(
-  context: NarrationContext,
-  sources: SignalSources,
-  now: Signals,
-  baseline: Signals,
-): Requests['errors'] {
-  const { startUs, nowUs } = context;
-  const total = context.totalOf(endCounters(sources, ERROR_REASONS));
-  if (total.count === 0) return null;
-  const sharedReason = (count: number, sinceUs: number): ErrorReason =>
-    ERROR_REASONS.find((one) => context.total(endCounters(sources, [one]), sinceUs) === count) ?? 'failed';
-  const limit = (usual: number): number => 1.2 * usual + 2 * Math.sqrt(usual);
-  const usual = (baseline.errors * (nowUs - startUs)) / US_PER_S;
-  return {
-    ...total,
-    reason: sharedReason(total.count, startUs),
-    ownReason: sharedReason(total.own, context.action.input.atUs),
-    precedeAction:
-      context.total(
-        endCounters(sources, ERROR_REASONS),
-        Math.max(startUs, context.action.input.atUs - QUIET_US),
-      ) > total.own,
-    quietUs: nowUs - lastEndUs({ context, sources }, ERROR_REASONS),
-    isUsual:
-      total.count >= usual / 2 && total.count <= limit(usual) && now.errors <= 2 * limit(baseline.errors),
-  };
-}
-
-/** When a request last ended with one of these statuses; −1 for never. */
-function lastEndUs(
-  { context, sources }: Pick<Clients, 'context' | 'sources'>,
-  statuses: Parameters<typeof endCounters>[1],
-): number {
-  return Math.max(
-    -1,
-    ...endCounters(sources, statuses).map((i) => lastCountUs(context.world.metrics, i, context.nowUs)),
-  );
-}
-
 function classify(clients: Clients): RequestFact {
   const { context, sources, requests, previous } = clients;
   const { now, baseline, errors, expectedMs } = requests;
-  const idle: RequestFact = { kind: 'idle', requests, isTrafficOff: context.isTrafficOff };
+  // What is said of all requests must name its clients if the charts leave some out, drawn or not.
+  const isPartial =
+    context.sources.some(({ index }) => !sources.nodes.includes(index)) &&
+    requests.clients.every((id) => context.visibility.isDrawn(id));
+  const named = isPartial ? { ...requests, names: sources.names } : requests;
+  const idle: RequestFact = { kind: 'idle', requests: named, isTrafficOff: context.isTrafficOff };
   if (!sources.nodes.some((index) => isRunning(context.world.nodes[index]))) return idle;
   const isFailing = errors !== null && (errors.quietUs < QUIET_US || now.errors > 0);
-  const isPending = now.inFlight > 0 && now.waitingMs > 2 * Math.max(expectedMs, baseline.waitingMs);
+  const isPending = isPendingIn(requests);
   const isNew = context.nowUs - (now.waitingMs - expectedMs) * US_PER_MS >= context.actionUs;
   // The charts' period may still reach into the time without traffic.
   const isResuming = context.action.input.action === 'traffic' && previous.fromUs < context.actionUs;
@@ -155,10 +117,10 @@ function classify(clients: Clients): RequestFact {
     if (isFailing)
       return {
         kind: 'outage',
-        requests,
+        requests: named,
         isNew: clients.beforeAction.throughput > 0 || context.actionUs === context.startUs,
       };
-    if (isPending) return { kind: 'stalled', requests, isNew };
+    if (isPending) return { kind: 'stalled', requests: named, isNew };
     if (now.inFlight === 0 && !findFallbacks(clients)) return idle;
   }
   if (isFailing && !errors.isUsual) {
@@ -192,7 +154,10 @@ function judgeCalm(clients: Clients): RequestFact {
     context.nowUs - Math.min(errors?.quietUs ?? Infinity, context.sinceUs);
   const { isSure, failing } = judgeClasses(context, sources.nodes, fromUs);
   if (!errors) {
-    const isDue = hasSuccess && context.sinceUs >= Math.max(QUIET_US, 2 * expectedMs * US_PER_MS);
+    // The end of a spike adds no risk to a fault that is still open.
+    const { input, alsoOpen } = context.action;
+    const observedUs = isSpike(input) && alsoOpen.length > 0 ? context.nowUs - input.atUs : context.sinceUs;
+    const isDue = hasSuccess && observedUs >= Math.max(QUIET_US, 2 * expectedMs * US_PER_MS);
     return isDue ? { kind: 'noErrors', requests, isSure } : { kind: 'tooEarly', requests };
   }
   if (!hasSuccess) return { kind: 'unconfirmed', requests };
@@ -249,8 +214,11 @@ function isSlower(
 
 /** With about as many fast as slow requests, such as reads and writes, the median jumps between them by chance. */
 function isMedianJumping({ context, scope, requests: { now, baseline } }: Clients): boolean {
-  return secondsBetween(context, scope, now.fromUs, now.toUs).some(
-    ({ p50Ms }) => p50Ms <= 1.2 * baseline.p50Ms,
+  const mediansIn = ({ fromUs, toUs }: Signals): number[] =>
+    secondsBetween(context, scope, fromUs, toUs).map(({ p50Ms }) => p50Ms);
+  return (
+    mediansIn(now).some((ms) => ms <= 1.2 * baseline.p50Ms) ||
+    (!addsLatency(context) && mediansIn(baseline).some((ms) => now.p50Ms <= 1.2 * ms))
   );
 }
 
@@ -351,7 +319,7 @@ export function measureSpikeLoad(
   { requests: { errors } }: RequestFact,
 ): Fact | null {
   const { session, charts, action, nowUs } = context;
-  if (!isSpike(action.input) || action.healedUs === null || errors || action.alsoOpen.length > 0) return null;
+  if (!isSpike(action.input) || action.healedUs === null || errors) return null;
   const [baseline] = signalsIn(session, charts.scope, [context.baseline]);
   // The jobs of a spike wait longest after its end.
   const windows = secondsBetween(
@@ -364,7 +332,8 @@ export function measureSpikeLoad(
   const [peak, worst] = (['throughput', 'p99Ms'] as const).map((key) =>
     windows.reduce((a, b) => (b[key] > a[key] ? b : a)),
   );
-  const slower = isSlower(context, worst, baseline, 'p99Ms');
+  // Beside another fault, the latency may be the work of that one.
+  const slower = action.alsoOpen.length === 0 && isSlower(context, worst, baseline, 'p99Ms');
   return slower || peak.throughput > 1.5 * baseline.throughput
     ? { kind: 'spikeLoad', peak, worst, baseline, isSlower: slower }
     : null;

@@ -70,8 +70,9 @@ export function harmWords(
     .filter(({ isGauge }) => isGauge)
     .flatMap((level) => levelForms(level, prefix));
   if (amount.isGauge) return { parts: say`${prefix}${levelWords(amount)}`, alsoTrue };
-  const parts = say`${prefix}${totalWords(scene, amount)}`;
-  return { parts, brief: (succeeds || amount.own === 0 ? claim : event)(parts), alsoTrue };
+  // All in the past tense, the sentence may stay until it has been read.
+  const parts = say`${running(prefix, prefix && 'requests succeeded, but ')}${totalWords(scene, amount)}`;
+  return { parts, brief: (amount.own === 0 ? claim : event)(parts), alsoTrue };
 }
 
 /** An invariant's own words. As a link, a node's id keeps its small letter at the start of the sentence. */

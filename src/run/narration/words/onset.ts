@@ -14,7 +14,6 @@ export type Tightness = 0 | 1 | 2;
 export type Scene = Pick<NarrationContext, 'action' | 'actionUs' | 'session' | 'charts'> & {
   /** What else is told. */
   hasReaction: boolean;
-  isRecovered: boolean;
   /** The text is too long: from 1 on, details are left out; at 2 also counts that a chart shows. */
   tightness: Tightness;
 };

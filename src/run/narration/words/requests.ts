@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../../kernel/shared/time';
 import { formatLatency, formatRate, formatRatio, STUCK_MS } from '../../../scenario/text/signal-format';
 import type { ErrorReason, Span } from '../../metrics/signals';
-import { claim, event, node, nodes, running, say } from '../../shared/narration-parts';
+import { briefForm, claim, event, node, nodes, running, say } from '../../shared/narration-parts';
 import { countWords } from '../../shared/quantities';
 import { actionNoun } from '../action-words';
 import { makesUnavailable } from '../context';
@@ -14,12 +14,12 @@ const MAX_NAMED_CLIENTS = 3;
 /** A time without errors that tells more than their rate before it. */
 const PAUSE_US = 1.5 * US_PER_S;
 
-const VERBS: Readonly<Record<ErrorReason, Record<'one' | 'many' | 'lately', string>>> = {
-  timedOut: { one: 'timed out', many: 'timed out', lately: 'timing out' },
-  failed: { one: 'failed', many: 'failed', lately: 'failing' },
-  rejected: { one: 'was rejected', many: 'were rejected', lately: 'rejected' },
-  dropped: { one: 'was dropped', many: 'were dropped', lately: 'dropped' },
-  lost: { one: 'was lost in flight', many: 'were lost in flight', lately: 'lost in flight' },
+const VERBS: Readonly<Record<ErrorReason, Record<'one' | 'many', string>>> = {
+  timedOut: { one: 'timed out', many: 'timed out' },
+  failed: { one: 'failed', many: 'failed' },
+  rejected: { one: 'was rejected', many: 'were rejected' },
+  dropped: { one: 'was dropped', many: 'were dropped' },
+  lost: { one: 'was lost in flight', many: 'were lost in flight' },
 };
 
 /** ` from users`; empty without names. */
@@ -41,7 +41,10 @@ function errorWords(scene: Scene, requests: Requests): NarrationPart[] {
   const words = VERBS[told === errors.count ? errors.reason : errors.ownReason][told === 1 ? 'one' : 'many'];
   // The earlier errors may be of another sort.
   const verb = running(words, errors.inAll > told ? 'failed' : words);
-  return say`${linked(requests, countPart(told, 'request'))} ${verb}${period.length > 0 ? period : running(' so far')}`;
+  // Requests that a crash loses fail neither before nor after it.
+  const isAtAction = errors.own > 0 && errors.ownReason === 'lost' && scene.action.healedUs === null;
+  const when = isAtAction ? period.map((part) => ({ ...part, brief: '' })) : period;
+  return say`${linked(requests, countPart(told, 'request'))} ${verb}${when.length > 0 ? when : running(' so far')}`;
 }
 
 /** Harm to requests is judged over seconds, so its sentence may stay. That none has failed may change at any time. */
@@ -88,24 +91,29 @@ function quietWords(scene: Scene, { errors }: Requests): string {
   return `, none in the last ${Math.floor(errors.quietUs / US_PER_S)} s`;
 }
 
-/** A sentence on errors that have paused. After a healing it says so also without its numbers, since a verdict takes longer. */
-function pausedWords(scene: Scene, parts: NarrationPart[], requests: Requests): Statement {
-  if (
-    scene.action.healedUs === null ||
-    (requests.errors?.quietUs ?? 0) < 2 * US_PER_S ||
-    quietWords(scene, requests) === ''
-  )
+const stoppedWords = (scene: Scene, requests: Requests): NarrationPart[] =>
+  say`${errorWords(scene, requests)}, but later ones succeeded`;
+
+/** A sentence on errors that have paused. If they have stopped, it says so also without its numbers. */
+function pausedWords(
+  scene: Scene,
+  parts: NarrationPart[],
+  requests: Requests,
+  rest: NarrationPart[] = [],
+): Statement {
+  const { errors } = requests;
+  if (!errors?.haveStopped || (followsOtherFaults(scene) && errors.own === 0))
     return lastingWords(parts, requests);
-  return { parts, brief: claim(latelyWords(scene, requests)) };
+  const words = say`${briefForm(stoppedWords(scene, requests))}${briefForm(rest)}`;
+  return { parts, brief: { parts: words, mayStay: true, isUrgent: true } };
 }
 
-const latelyWords = (scene: Scene, requests: Requests): NarrationPart[] =>
-  say`${errorWords(scene, requests)}, but not in the last seconds`;
-
 /** The errors since the first fault, if there are any, and then another clause. */
-function afterErrors(scene: Scene, requests: Requests, clause: NarrationPart[]): NarrationPart[] {
+function afterErrors(scene: Scene, requests: Requests, clause: NarrationPart[]): Statement {
+  if (!requests.errors) return lastingWords(clause, requests);
   const quiet = scene.tightness > 0 ? '' : quietWords(scene, requests);
-  return requests.errors ? say`${errorWords(scene, requests)}${running(quiet)}, and ${clause}` : clause;
+  const parts = say`${errorWords(scene, requests)}${running(quiet)}, and ${clause}`;
+  return pausedWords(scene, parts, requests, say`; ${clause}`);
 }
 
 /** Service that is worse than before the faults, although requests do not fail. */
@@ -135,7 +143,7 @@ function degradationWords(
   return say`the ${running(`${fact.key.slice(0, 3)} `)}latency${whose} ${level}`;
 }
 
-/** Errors that go on. While the run plays, words take the place of their count and rate. */
+/** Errors that go on, or did a moment ago. */
 function ongoingWords(scene: Scene, { requests, mostHang }: FactOf<'errors'>, errors: Errors): Statement {
   const { now, baseline } = requests;
   const count = errorWords(scene, requests);
@@ -145,23 +153,19 @@ function ongoingWords(scene: Scene, { requests, mostHang }: FactOf<'errors'>, er
       ? say`, and ${running(`${formatRate(now.fallback)} req/s`, 'others')} get a fallback`
       : [];
   // The charts' window lags, so its rate would suggest that the errors go on.
-  const isOngoing = errors.quietUs < PAUSE_US && now.errorRate > 0;
+  const isOngoing = !errors.haveStopped && errors.quietUs < PAUSE_US && now.errorRate > 0;
   const rate = scene.tightness > 0 ? '' : errorRateWords(requests);
   const detail = isOngoing ? rate : quietWords(scene, requests);
   const parts = say`${count}${fallbacks.length > 0 ? fallbacks : running(detail)}`;
   if (!isOngoing && fallbacks.length === 0) return pausedWords(scene, parts, requests);
-  if (!isOngoing || errors.own < 2) return lastingWords(parts, requests);
-  // This tense is still true just after the last error.
-  const verb = `have been ${VERBS[errors.ownReason].lately}`;
-  const isOlderToo = followsOtherFaults(scene) && errors.count > errors.own;
-  const end =
-    isOlderToo && fallbacks.length === 0
-      ? say` ${errors.precedeAction ? 'since before' : 'again since'} ${actionNoun(scene.action, scene.tightness > 0)}`
-      : fallbacks;
-  return {
-    parts: scene.tightness > 1 ? say`requests${fromWords(requests.names)} ${verb}${end}` : parts,
-    brief: { ...event(say`${linked(requests, { text: 'requests' })} ${verb}${end}`), isOngoing: true },
-  };
+  // The past tense is still true once they stop, and the sentence then only gains a clause.
+  const statement = lastingWords(parts, requests);
+  return isOngoing && errors.own > 1 && scene.tightness > 1
+    ? {
+        ...statement,
+        parts: say`requests${fromWords(requests.names)} ${VERBS[errors.ownReason].many}${fallbacks}`,
+      }
+    : statement;
 }
 
 /** Requests fail or hang. Null for any other fact. */
@@ -186,7 +190,7 @@ function failureWords(scene: Scene, fact: RequestFact): Statement | null {
       // A second count would only confuse.
       if (fact.isOutage) return { parts: silence };
       return lastingWords(
-        say`${running(`${formatRatio(requests.now.errorRate)} of the `)}requests${from} fail`,
+        say`${running(`${formatRatio(requests.now.errorRate)} of the `)}requests${from} failed`,
         requests,
       );
     case 'errorCount':
@@ -194,7 +198,7 @@ function failureWords(scene: Scene, fact: RequestFact): Statement | null {
     case 'unconfirmed':
       return { parts: say`${errors}, and none has succeeded since` };
     case 'pending':
-      return lastingWords(afterErrors(scene, requests, pendingWords(requests, fact.isNew)), requests);
+      return afterErrors(scene, requests, pendingWords(requests, fact.isNew));
     case 'stalled':
       return { parts: say`${silence}: ${pendingWords(unnamed)}`, brief: claim(hanging) };
     default:
@@ -210,7 +214,7 @@ export function requestWords(scene: Scene, fact: RequestFact): Statement {
     case 'fallbacks':
     case 'latency':
     case 'throughput':
-      return lastingWords(afterErrors(scene, requests, degradationWords(scene, fact)), requests);
+      return afterErrors(scene, requests, degradationWords(scene, fact));
     case 'unproven': {
       if (!fact.failing)
         return pausedWords(
@@ -223,12 +227,9 @@ export function requestWords(scene: Scene, fact: RequestFact): Statement {
       return { parts: say`${errors}; ${failing}` };
     }
     case 'errorsStopped': {
-      if (fact.without !== undefined && !scene.hasReaction)
-        return { parts: say`${errors}${running(quiet)}: new ones succeed without ${node(fact.without)}` };
-      const parts = say`${errors}${running(quiet, ', but new ones succeed')}`;
-      const alsoTrue = [parts, latelyWords(scene, requests)];
-      if (!scene.isRecovered) return { parts, alsoTrue };
-      return { ...lastingWords(say`${errors}${running(quiet)}`, requests), alsoTrue };
+      const parts = say`${errors}${running(quiet, ', but later ones succeeded')}`;
+      if (fact.without === undefined || scene.hasReaction) return pausedWords(scene, parts, requests);
+      return { parts: say`${errors}${running(quiet)}: new ones succeed without ${node(fact.without)}` };
     }
     case 'usualErrors':
       return {

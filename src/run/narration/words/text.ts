@@ -46,9 +46,8 @@ export type NarrationText = Pick<Narration, 'parts' | 'brief'> & { facts: readon
 
 function sceneOf(context: NarrationContext, facts: readonly Fact[], tightness: Tightness): Scene {
   const { action, actionUs, session, charts } = context;
-  const isRecovered = facts.some(({ kind }) => kind === 'recovered');
   const hasReaction = facts.some((fact) => ruleOf(fact) === 'reaction');
-  return { action, actionUs, session, charts, isRecovered, hasReaction, tightness };
+  return { action, actionUs, session, charts, hasReaction, tightness };
 }
 
 function sentenceOf(
