@@ -97,7 +97,11 @@ export function holdNarration(
     const waitMs = Math.max(settleMs, Math.min((inTheWay?.readAtMs ?? 0) - sinceMsOf(next), MAX_WAIT_MS));
     const isViolation = next.violation !== undefined && next.violation !== before?.violation;
     const isUrgent =
-      isViolation || (next.isUrgent === true && staying?.mayStay === true && !staying.isUrgent);
+      isViolation ||
+      (next.isUrgent === true &&
+        staying?.mayStay === true &&
+        !staying.isUrgent &&
+        hasRoom([...sentences.filter((one) => one !== staying), next]));
     if (nowMs - sinceMsOf(next) < waitMs && !isUrgent) waiting.push(next);
     else {
       sentences = sentences.filter((one) => !isReplaced(one));

@@ -45,15 +45,21 @@ type Level = Pick<Amount, 'count' | 'harm' | 'shares' | 'isNew' | 'peers'>;
 function levelWords({ count, harm, shares, isNew, peers = [] }: Level): NarrationPart[] {
   const [one, many] = [harm.one, harm.many].map((words) => (isNew ? words : still(words)));
   const others = peers.length > MAX_PEERS ? 'others of its group' : listed(peers);
-  const also =
-    peers.length > 0 ? [running(`, and about as many at ${others}`, ', and elsewhere in its group')] : [];
-  return say`${countPart(count, one, many)}${whereWords(shares)}${also}`;
+  const words = say`${countPart(count, one, many)}`;
+  if (peers.length === 0) return say`${words}${whereWords(shares)}`;
+  // Without numbers, one place among equal ones would mislead.
+  const where = say`${whereWords(shares)}, and about as many at ${others}`;
+  return say`${words}${where.map((part) => ({ ...part, brief: '' }))}`;
 }
 
 /** The singular and the word "still" come and go with the gauge's value, so each form holds while it is above 0. */
 function levelForms(level: Level, prefix: string): NarrationPart[][] {
   return (level.count > 0 ? [1, 2] : []).flatMap((count) =>
-    [true, false].map((isNew) => say`${prefix}${levelWords({ ...level, count, isNew })}`),
+    [true, false].flatMap((isNew) =>
+      [level.shares, []].map(
+        (shares) => say`${prefix}${levelWords({ ...level, count, isNew, shares, peers: [] })}`,
+      ),
+    ),
   );
 }
 
