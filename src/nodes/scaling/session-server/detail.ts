@@ -6,7 +6,7 @@ import type { CardDetail, Item, LabelledValue } from '../../display/details/widg
 import { NO_NUMBER, remark } from '../../display/details/notes';
 import { areConnected } from '../../display/details/reach';
 import { seatsOf, type Seats } from '../../display/details/seats';
-import { sentOf } from '../../display/details/sent';
+import { PRESENT_SEC, sentOf } from '../../display/details/sent';
 import type { Slot, Slots } from '../../display/details/slots';
 import { MOST_ITEMS, pileOf, type Vessel } from '../../display/details/vessel';
 import { lasting } from '../../wording/phrases';
@@ -95,13 +95,14 @@ function logins(seen: Server): Vessel | Slots | null {
   const came = newLoginsOf(seen);
   const left = movedAwayOf(seen);
   const followed = followedVisits(seen).at(-1);
+  const isPresent = !seen.isFreePlay || (followed?.untilUs ?? 0) > seen.nowUs - PRESENT_SEC * seen.secondUs;
   const ids = [...seen.state.sessions].slice(-MOST_ITEMS);
   const lookOf = (id: number): Item['look'] =>
     came.includes(id) ? 'wrong' : left.includes(id) ? 'repeat' : 'asks';
   return {
     ...pileOf('local sessions', seen.state.sessions.size, (i) => ({ id: ids[i], look: lookOf(ids[i]) })),
     isCounted: true,
-    ringed: followed?.session === 'lost' ? followed.client : undefined,
+    ringed: followed?.session === 'lost' && isPresent ? followed.client : undefined,
   };
 }
 
@@ -154,7 +155,7 @@ function loginsLabel(seen: Server): LabelledValue {
   if (left.length > 0)
     return {
       value: left.length,
-      says: left.length > 1 ? 'users moved away' : 'user moved away',
+      says: 'moved away',
       stress: 'warns',
     };
   return { value: seen.state.sessions.size, says: 'local sessions' };
