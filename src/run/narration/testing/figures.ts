@@ -24,7 +24,8 @@ export interface NarrationSample {
 
 const WORDS = 'no one two three four five six seven eight nine ten'.split(' ');
 const NUMBER = String.raw`(?:\d[\d,.]*|${WORDS.slice(1).join('|')})`;
-const COUNT = `(${NUMBER})`;
+/** A number that ends a sentence does not count the subject of the next. */
+const COUNT = String.raw`(${NUMBER})(?<!\.)`;
 const ACTION = String.raw`(?:the|this|your) (?!first)[\w -]+?`;
 /** What may follow a count: that it is the latest action's own, and a total. *In all* begins at the first input. */
 const PERIOD = String.raw`( since ${ACTION}(?= \(${NUMBER} (?:in all|since the first)))?(?: (?:since|before) [\w -]+?(?=[.,;:]| \(|$))?(?: \((${NUMBER}) (in all|since the first of these faults)\))?`;
