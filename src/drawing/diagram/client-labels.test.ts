@@ -39,7 +39,7 @@ it('calls no fallback “ok”, and gives their share in place of “no errors�
   expect(
     await labelsAt('2s crash dependency', [3, 9], 'circuit-breaker', { 'caller.fallback': true }),
   ).toEqual([
-    expect.stringMatching(/^\d+ req\/s, \d+ % errors$/),
+    expect.stringMatching(/^\d+ served\/s, \d+ % errors$/),
     expect.stringMatching(/^\d+ req\/s, 100 % fallbacks$/),
   ]);
 });

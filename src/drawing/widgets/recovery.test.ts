@@ -10,6 +10,8 @@ import { detailsAt, detailsRequestOf } from './testing/look';
 
 interface Moment {
   widgets: Widget[];
+  /** All that the cards hold, as JSON. */
+  text: string;
   /** Those of the client that the test names. */
   signals: ClientSignals;
 }
@@ -28,6 +30,7 @@ async function momentsOf(name: string, client: string, input: string): Promise<M
     const node = session.sim.world.nodes.find(({ id }) => id === client) ?? expect.fail(client);
     moments.push({
       widgets: Object.values(cards).flatMap((card) => card?.widgets ?? []),
+      text: JSON.stringify(cards),
       signals: viewOfSummary(session.sim, node, us).signals ?? expect.fail(client),
     });
   }
@@ -72,3 +75,41 @@ it.skipIf(lacks('scaling'))('the servers draw at most one session of a user as i
     expect(users).toEqual([...new Set(users)]);
   }
 });
+
+it.for([
+  ['circuit-breaker', 'circuit-breaker/', '12.5s..17.5s spike clients 10x'],
+  ['multi-level-cache', 'multi-level-cache/', '12s..16.9s isolate cdn'],
+])('the phone of %s shows no failure once the charts show no errors', async ([lab, name, input], test) => {
+  test.skip(lacks(lab));
+  const moments = await momentsOf(name, 'clients', input);
+  const showsFailure = ({ widgets }: Moment): boolean =>
+    widgets.some((one) => one.is === 'screen' && one.items.some(({ form }) => form === 'hole'));
+  const recovered = moments.slice(moments.findLastIndex(({ signals }) => signals.errors > 0) + 1);
+  expect(moments.some(showsFailure)).toBe(true);
+  expect(recovered.length).toBeGreaterThan(0);
+  expect(recovered.filter(showsFailure)).toEqual([]);
+});
+
+it.skipIf(lacks('tail-latency'))(
+  'a root that reaches no leaf shows its requests, and all leaves alike',
+  async () => {
+    const moments = await momentsOf(
+      'tail-latency/',
+      'clients',
+      '12s partition clients,root | a1,a2,b1,b2,c1,c2,d1,d2',
+    );
+    for (const { widgets, text } of moments.slice(12)) {
+      const leaves = widgets.flatMap((one) => (one.is === 'slots' ? one.slots : []));
+      expect(new Set(leaves.map(({ note }) => note?.[0]))).toEqual(new Set(['unreachable']));
+      expect(text).not.toContain('Nothing new');
+    }
+  },
+);
+
+it.skipIf(lacks('multi-region'))(
+  'an isolated region is the old primary once another has taken over',
+  async () => {
+    const { text } = (await momentsOf('multi-region/warm', 'east-users', '12s isolate east')).at(-1)!;
+    expect(text.match(/the (old )?primary: it/g)?.sort()).toEqual(['the old primary: it', 'the primary: it']);
+  },
+);

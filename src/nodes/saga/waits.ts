@@ -39,7 +39,7 @@ function describeEscalation({ params }: Orchestration, saga: Saga): Wait {
   });
   const todo = leftOf(saga, ORDER_SAGA).at(0)?.todo;
   if (todo === 'find out')
-    return wait('stepInDoubt', `, not compensated: the timed-out step at ${at} may have succeeded`);
+    return wait('stepInDoubt', `: without a reply from ${at}, it is unknown whether its step was done`);
   return todo === 'do'
     ? wait('pastPivot', `: their step at ${at} failed, and a booked parcel cannot be compensated`)
     : wait('compensationFailed', `, because their compensation at ${at} failed in every attempt`);
@@ -55,7 +55,7 @@ function describeRetry({ params }: Orchestration, saga: Saga, step: number): Wai
   if (saga.mode === 'compensating')
     return wait('compensationRetried', `until their compensation at ${at} succeeds`);
   return ORDER_SAGA[step].nature === 'pivot'
-    ? wait('pivotRetried', `for ${at}: a timed-out step may have succeeded, and cannot be compensated`)
+    ? wait('pivotRetried', `for ${at}: a step without a reply may have been done, and cannot be compensated`)
     : wait('stepRetried', `while their step at ${at} is retried`);
 }
 

@@ -36,8 +36,16 @@ const PHONES: Readonly<
   idle: { items: [{ form: 'row', text: IDLE }], verdict: undefined, isServed: undefined },
 };
 
-function isOver({ seen, detail }: Draft): boolean {
-  return seen.nowUs - (detail.period?.untilUs ?? Infinity) > PRESENT_SEC * seen.secondUs;
+/** A phone's failed request is over sooner if the charts' window has no failure any more. */
+function isOver({ seen, detail: { period, widgets } }: Draft): boolean {
+  if (period?.untilUs === undefined) return false;
+  if (seen.nowUs - period.untilUs > PRESENT_SEC * seen.secondUs) return true;
+  const isBadNews = widgets.some((one) => one.is === 'screen' && one.verdict?.stress === 'hurts');
+  if (!isBadNews || period.untilUs >= seen.window.fromUs) return false;
+  const clients = seen.members.map(({ id }) => id);
+  const failures = sentOf(seen).filter((sent) => isRequestOf(sent, clients) && hasFailed(sent));
+  const lastFailureUs = failures.reduce((us, { endedUs = 0 }) => Math.max(us, endedUs), 0);
+  return lastFailureUs >= period.fromUs && lastFailureUs < seen.window.fromUs;
 }
 
 /**

@@ -54,7 +54,7 @@ it('blames the workers that wait for a part behind a cache, but not when it refu
     part('db', 'database'),
   );
   expect(lineOf(system, 'crash db', 18)).toMatch(/wait for cache, which waits for db\./);
-  expect(lineOf(system, 'kill db', 18)).toContain('only the keys that it still holds');
+  expect(lineOf(system, 'kill db', 18)).toContain('the keys that are still cached');
 });
 
 const replicas = [

@@ -30,7 +30,7 @@ it.each([
     'saga',
     50,
     '10s crash shipping',
-    /escalated, not compensated: the timed-out step at shipping may have succeeded/,
+    /escalated: without a reply from shipping, it is unknown whether its step was done/,
   ],
   ['saga', 16, '10s crash broker', /open orders wait for it, and the services keep their events/],
   ['saga', 16, '10s crash payments', /wait until their compensation at payments succeeds/],

@@ -15,14 +15,14 @@ export function formatRate(perSec: number): string {
 
 /**
  * Throughput counts only successes. Its unit says so where they are not the whole traffic: some fail, or pile up. A
- * fallback is not "ok", so a throughput that includes some keeps the plain unit.
+ * fallback is not "ok", so a throughput that includes some is only "served".
  */
 export function throughputUnit(
   signals: Record<'throughput' | 'fallback' | 'errors' | 'inFlight', number>,
 ): string {
   const { throughput, fallback, errors, inFlight } = signals;
-  if (fallback > 0) return 'req/s';
-  return errors > 0 || inFlight > Math.max(MIN_PILE, 2 * throughput) ? 'ok/s' : 'req/s';
+  if (errors === 0 && inFlight <= Math.max(MIN_PILE, 2 * throughput)) return 'req/s';
+  return fallback > 0 ? 'served/s' : 'ok/s';
 }
 
 /** A dash where there is no latency. */

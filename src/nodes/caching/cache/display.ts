@@ -22,7 +22,7 @@ export const displayed = withDisplay(kind, {
       return dirty > 0 ? `${values} only in the memory of {me}` : null;
     },
     explains: ({ state, params, it, isGone }) =>
-      state && isGone && it === params.database ? '{me} can serve only the keys that it still holds' : null,
+      state && isGone && it === params.database ? 'only the keys that are still cached can be read' : null,
   },
   steps: {
     messages: { ...MESSAGE_NAMES, ...STANDBY_MESSAGES },

@@ -1,9 +1,13 @@
 /** The detail view of account users: the phone of one who moves money, and waits for the new balance. */
+import { US_PER_S } from '../../../kernel/index';
 import type { Arrow } from '../../display/details/arrows';
 import { defineDetail, type Period, type Watched } from '../../display/details/contract';
 import type { Screen, ScreenItem } from '../../display/details/screen';
 import { euros, grouped, lasting } from '../../wording/phrases';
 import { accountPeriod, accountSeen, balanceOf, type SeenAccount } from '../account-seen';
+
+/** A response that takes longer is slow, also if it waited in a queue and not for a replay. */
+const FAST_US = US_PER_S / 2;
 
 function endOf({
   answer,
@@ -23,7 +27,8 @@ function endOf({
       [{ ...shown, end: `should be ${balanceOf(sumCents)}`, state: 'harm' }],
       { text: 'The balance is wrong.', stress: 'hurts' },
     ];
-  if (!isSlow) return [[shown], { text: 'A fast response.', stress: 'calm' }];
+  if (!isSlow && answer.atUs - askedUs < FAST_US)
+    return [[shown], { text: 'A fast response.', stress: 'calm' }];
   const wait = {
     form: 'value',
     small: 'You waited',

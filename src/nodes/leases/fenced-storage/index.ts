@@ -91,7 +91,7 @@ function refuse(
 
 export const kind = defineNode<typeof storageParams, FencedStorageState, StorageMessages>({
   kind: FENCED_STORAGE,
-  title: 'Fenced storage',
+  title: 'Shared storage',
   params: storageParams,
   metrics: {
     writes: counter('writes', 'writes accepted', 'more'),

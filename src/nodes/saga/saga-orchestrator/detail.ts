@@ -13,7 +13,7 @@ const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
   running: { state: 'tentative' },
   done: { state: 'settled', end: 'done' },
   refused: { state: 'waits', end: 'rejected' },
-  unknown: { state: 'waits', end: 'timed out' },
+  unknown: { state: 'waits', end: 'no reply' },
   undoing: { state: 'tentative', end: 'undoing' },
   undone: { state: 'good', end: 'undone' },
   stuck: { state: 'harm', end: 'gave up' },
@@ -138,7 +138,7 @@ function arrows(seen: Watched<Record<string, unknown>>): Arrow[] {
     if (state === 'refused' || (state === 'running' && held === 'refused'))
       return [{ ...step, fate: 'turned-back', note: 'rejected' }];
     if (state === 'running') return [isLost ? { ...step, fate: 'on-its-way' } : step];
-    if (state === 'unknown') return [{ ...step, note: 'timed out' }];
+    if (state === 'unknown') return [{ ...step, note: 'no reply' }];
     if (state === 'undoing') return [step, held === 'back' ? undo : { ...undo, fate: 'on-its-way' }];
     if (state === 'stuck') return [step, { ...undo, look: 'wrong', fate: isLost ? 'lost' : 'turned-back' }];
     return state === 'undone' ? [step, undo] : [step];

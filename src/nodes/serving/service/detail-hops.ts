@@ -132,7 +132,7 @@ function servers(seen: Watched, trip?: Trip): Slots {
     const calls = (trip?.hops.at(-1) ?? []).filter((one) => one.bar.to === server.id && !isLost(one));
     const [tile, errors] = [{ id: server.id, title: server.id, column }, calls.filter(hasFailed).length];
     if (!server.up || isCutOff(seen.world, server))
-      return { ...tile, state: 'fault', note: [server.up ? 'isolated' : 'down'] };
+      return { ...tile, state: 'fault', note: [server.up ? 'cut off' : 'down'] };
     if (errors > 0)
       return { ...tile, state: 'stale', note: [errors > 1 ? `fails ${errors} times` : 'fails'] };
     if (!isWell(server))

@@ -4,7 +4,7 @@ import type { Copy } from '../../../patterns/tail-tolerance/index';
 import { barOf, type Bar } from '../../display/details/attempts';
 import { defineDetail, type Watched } from '../../display/details/contract';
 import { NO_NUMBER } from '../../display/details/notes';
-import { sentOf, tripOf, unservedRequest } from '../../display/details/sent';
+import { heldUs, sentOf, tripOf, unservedRequest } from '../../display/details/sent';
 import { sampledRequests, type Defence, type Parts, type Try } from '../../display/details/tries';
 import { counted } from '../../wording/phrases';
 import type { HedgePolicyState } from '../../toolkit/policies/hedge/index';
@@ -151,7 +151,7 @@ function requests(seen: FanOut): Parts {
     ({ from }) => from === node.id,
     ({ to }, step) => !holders.includes(to) || to === holders.at(step % holders.length),
     // Each row has a sentence, which takes a second to read, also while a lesson step hurries.
-    2 * secondUs,
+    heldUs(seen, 2),
     seen.troubleUs ?? 0,
   );
   const users = sample.map(([first]) => tripOf(seen, first).find(({ message }) => message.to === node.id));
@@ -171,7 +171,7 @@ function requests(seen: FanOut): Parts {
   const old = rows.filter(({ fromUs, request }) => fromUs <= nowUs - spanUs || request === seen.followed);
   const lost = lostRow(seen);
   const shown = lost ? [lost] : old.length > 0 ? old : rows;
-  // Only a whole card is dimmed, so rows from before the latest input do not stay beside later ones.
+  // Rows from before the latest input do not stay beside later ones.
   const since = shown.filter(({ untilUs = nowUs }) => untilUs >= (seen.troubleUs ?? 0));
   return {
     is: 'attempts',

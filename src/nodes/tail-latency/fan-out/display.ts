@@ -47,8 +47,8 @@ function whyWaiting(context: WaitContext<FanOutState, FanOutContext['params']>):
   const { me, state, params, reaches } = context;
   const lost = state.holders.filter((leaves) => !leaves.some((id) => reaches(id)));
   if (params.goodEnough || lost.length === 0) return null;
-  const says = `{${me.id}} needs every shard, and one is only on`;
-  return waitForAbsent(context, lost[0], { reason: 'shardAbsent', of: 'requests', says });
+  const says = `{${me.id}} needs every shard, and ${lost.length > 1 ? 'some are' : 'one is'} only on`;
+  return waitForAbsent(context, lost.flat(), { reason: 'shardAbsent', of: 'requests', says });
 }
 
 export const displayed = withDisplay(kind, {

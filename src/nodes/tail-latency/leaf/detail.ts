@@ -2,10 +2,10 @@
 import type { SeenNode, SeenWorld } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../display/details/contract';
 import { NO_NUMBER } from '../../display/details/notes';
-import { isCutOff } from '../../display/details/reach';
+import { areConnected } from '../../display/details/reach';
 import { sentOf } from '../../display/details/sent';
 import type { Slot, Slots } from '../../display/details/slots';
-import { LEAF } from '../kinds';
+import { FAN_OUT, LEAF } from '../kinds';
 import type { PartRequest } from '../messages';
 
 const RECENT_SEC = 2;
@@ -14,7 +14,9 @@ function slotOf(node: SeenNode, copies: readonly string[], world: SeenWorld): Sl
   const { id, up, slow } = node;
   const place = { id, title: id };
   if (!up) return { ...place, state: 'fault', note: ['down'] };
-  if (isCutOff(world, node)) return { ...place, state: 'fault', note: ['isolated'] };
+  const roots = world.nodes.filter((one) => one.kind === FAN_OUT && one.up);
+  if (roots.length > 0 && !roots.some((root) => areConnected(world, root.id, id)))
+    return { ...place, state: 'fault', note: ['unreachable', 'cut off'] };
   if (node.pauses > 0) return { ...place, state: 'fault', note: ['paused'] };
   if (copies.includes(id)) return { ...place, state: 'warns', note: ['+ hedges', 'hedges'] };
   return slow > 1
