@@ -168,7 +168,7 @@ export function rolesChart(input: RolesInput): Chart {
   return {
     id: 'lesson',
     title: `${leader.charAt(0).toUpperCase()}${leader.slice(1)} and ${epoch}`,
-    subtitle: sinceUs > 0 ? `of each server, counted from ${formatTime(sinceUs)}` : 'of each server',
+    subtitle: `of each server, counted from ${sinceUs > 0 ? formatTime(sinceUs) : 'the start'}`,
     help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line is a follower. Each ${epoch} has a colour. A server that cannot reach a quorum may still hold the role, but that counts as time without a ${leader}.`,
     isLesson: true,
     readings: [
