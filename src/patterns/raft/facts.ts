@@ -42,8 +42,8 @@ export type Fact =
   | { type: 'refusedOldTerm'; leader: string; term: number; ownTerm: number }
   /** The entry before the new ones is missing (`ownTerm` is null), or of another term. */
   | { type: 'refusedEntries'; leader: string; index: number; term: number; ownTerm: number | null }
-  /** `isOlder`: all entries that go are of a term before that of the leader's entry at their place. */
-  | { type: 'dropped'; from: number; to: number; isOlder: boolean }
+  /** The entry at `from` conflicts with the leader's. The others go because they follow it. */
+  | { type: 'dropped'; from: number; to: number }
   | { type: 'stored'; leader: string; entries: readonly Entry[] }
   | { type: 'appended'; entry: Entry }
   /** A follower has the log up to `index`. `isOfOldTerm`: a majority has it, but that does not commit it. */

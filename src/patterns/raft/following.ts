@@ -6,7 +6,6 @@ import {
   cutFrom,
   firstOfTerm,
   lastIndex,
-  lastTerm,
   notYetInLog,
   replaceBySnapshot,
   termAt,
@@ -130,14 +129,9 @@ function appendAndPersist(server: RaftServer, entries: readonly Entry[], ctx: Co
 }
 
 /** Removes entries that were never committed. A configuration among them no longer counts. */
-function truncateLog(server: RaftServer, { index, term }: Entry, ctx: Context): void {
+function truncateLog(server: RaftServer, { index }: Entry, ctx: Context): void {
   const { durable } = server;
-  ctx.facts?.push({
-    type: 'dropped',
-    from: index,
-    to: lastIndex(durable),
-    isOlder: lastTerm(durable) < term,
-  });
+  ctx.facts?.push({ type: 'dropped', from: index, to: lastIndex(durable) });
   cutFrom(durable, index);
   if (server.configIndex >= index) findConfig(server);
 }

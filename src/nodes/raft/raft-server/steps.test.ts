@@ -170,11 +170,10 @@ const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][]
       own !== other && same([own, is.terms[Number(index)]], [other, Number(body.prevLogTerm)]),
   ],
   [
-    `It drops ${ENTRIES}: (?:it is|they are) of (an older|another) term`,
-    ({ was, is }, from, to = from, _text, age) =>
-      same([to, was.last]) &&
-      was.terms[Number(from)] !== is.terms[Number(from)] &&
-      (age === 'an older') === was.lastTerm < is.terms[Number(from)],
+    String.raw`It drops entry (\d+)(, and all after it)?: the leader has an entry of another term at that index`,
+    ({ was, is }, index, rest?: string) =>
+      (rest !== undefined) === was.last > Number(index) &&
+      was.terms[Number(index)] !== is.terms[Number(index)],
   ],
   [
     `It (?:stores|appends) ${ENTRIES}(?: and sends it to the followers)?`,

@@ -88,9 +88,10 @@ function sayAboutLog(fact: Fact, me: string): ProtocolStep | null {
       return { says: `${me} rejects the entries of {${fact.leader}}: ${why}.` };
     }
     case 'dropped': {
-      const age = fact.isOlder ? 'an older' : 'another';
-      const are = fact.from === fact.to ? 'it is' : 'they are';
-      return { says: `${me} drops ${entriesFromTo(fact.from, fact.to)}: ${are} of ${age} term.` };
+      const rest = fact.to > fact.from ? ', and all after it' : '';
+      return {
+        says: `${me} drops entry ${fact.from}${rest}: the leader has an entry of another term at that index.`,
+      };
     }
     case 'stored':
       return { says: `${me} stores ${namedEntries(fact.entries)}.` };
