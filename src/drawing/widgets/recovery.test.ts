@@ -107,9 +107,9 @@ it.skipIf(lacks('tail-latency'))(
 );
 
 it.skipIf(lacks('multi-region'))(
-  'an isolated region is the old primary once another has taken over',
+  'an isolated region is a stale primary once another has taken over',
   async () => {
     const { text } = (await momentsOf('multi-region/warm', 'east-users', '12s isolate east')).at(-1)!;
-    expect(text.match(/the (old )?primary: it/g)?.sort()).toEqual(['the old primary: it', 'the primary: it']);
+    expect(text.match(/\w+ primary:/g)?.sort()).toEqual(['stale primary:', 'the primary:']);
   },
 );

@@ -76,7 +76,7 @@ function roleOf(seen: Region): string {
   if (seen.node.mode === 'warmingUp') return 'takes over the writes';
   if (!hasPrimary(seen.params)) return 'a leader: it accepts writes';
   if (copiesOf(seen.world, seen.params.group)?.former?.id === seen.node.id)
-    return 'the old primary: it has not stepped down';
+    return 'stale primary: accepts writes';
   if (leads(seen))
     return `${seen.params.readiness === 'activeActive' ? 'is active' : 'the primary'}: it accepts writes`;
   if (seen.params.readiness !== 'activeActive') return 'a standby: it replicates writes';
