@@ -109,7 +109,8 @@ it.skipIf(lacks('tail-latency'))(
 it.skipIf(lacks('multi-region'))(
   'an isolated region is a stale primary once another has taken over',
   async () => {
-    const { text } = (await momentsOf('multi-region/warm', 'east-users', '12s isolate east')).at(-1)!;
+    const moments = await momentsOf('multi-region/warm', 'east-users', '12s isolate east');
+    const { text } = moments[moments.length - 1];
     expect(text.match(/\w+ primary:/g)?.sort()).toEqual(['stale primary:', 'the primary:']);
   },
 );
