@@ -94,14 +94,14 @@ function expectSameWhenPaused(rows: readonly ShownRow[]): void {
   }
 }
 
-/** Between two actions, the first chart does not leave an effect for a subject within ten seconds of showing that. */
+/** Between two actions, the first chart does not change to a subject within ten seconds of showing it. */
 function expectNoQuickReturn(rows: readonly ShownRow[]): void {
   const subjects = rows.map(({ input, ms, inputCount }) => ({
     key: JSON.stringify({ ...input.effect, sinceUs: 0, inputCount }),
     ms,
   }));
   for (const [i, { key, ms }] of subjects.entries())
-    if (key !== subjects[i - 1]?.key && rows[i - 1]?.input.effect)
+    if (key !== subjects[i - 1]?.key)
       expect(subjects.slice(0, i).filter((one) => one.key === key && ms - one.ms < 10_000)).toEqual([]);
 }
 
